@@ -7,6 +7,7 @@ import { PROJECT } from '../../lab/src/install/wishes.js';
 import { TOURS } from '../manual/tours.js';
 import { SUITES } from '../scenarios/runner/catalogue.js';
 import { planStages, readProgress, STAGES } from '../whole-cluster/guide/progress.js';
+import { ROUTED_PROVIDER } from '../whole-cluster/routed/scenario.js';
 import { TRIALS } from '../whole-cluster/trials/catalogue.js';
 import type { Unit } from './unit.js';
 
@@ -108,7 +109,12 @@ function listTrialsAndStages(): Unit[] {
       yieldsTo: finished.includes(name) ? nextStageId : undefined,
     }),
   );
-  return [...trials, ...stages];
+  const routed = describeUnit('rented-pair', ROUTED_PROVIDER.name, entry, {
+    directory: 'test/whole-cluster/routed',
+    covers: ['apps/manager/src/high-availability', 'apps/node-agent/src/network/overlay'],
+    yieldsTo: nextStageId,
+  });
+  return [...trials, ...stages, routed];
 }
 
 const SELF_TEST = describeUnit('lab-self-test', 'self-test', 'lab/src/self-test.ts', { id: 'lab-self-test' });

@@ -8,13 +8,16 @@ import { setUpCluster } from './cluster/setup.js';
 import { planStages, readProgress } from './guide/progress.js';
 import { TwoServerGuides } from './guide/two-servers.js';
 import { readOptions } from './options.js';
+import { runRoutedProvider } from './routed/routed-provider.js';
+import { ROUTED_PROVIDER } from './routed/scenario.js';
 import { selectTrials } from './trials/catalogue.js';
 import { Experiment } from './trials/experiment.js';
 
 const [groundsJson = '', ...args] = process.argv.slice(2);
 const grounds = JSON.parse(groundsJson) as Grounds;
 const options = readOptions(args);
-const runner = new UnitRunner(options.followsGuides ? 'two-servers' : 'whole-cluster');
+const segmentTier = options.followsGuides ? 'two-servers' : 'whole-cluster';
+const runner = new UnitRunner(options.isRouted ? 'rented-pair' : segmentTier);
 
 async function runTrials(): Promise<void> {
   const cluster = options.isResumed ? await WholeCluster.resume(grounds) : await installCluster(grounds, say);
@@ -38,7 +41,8 @@ async function followGuides(): Promise<void> {
 }
 
 try {
-  await (options.followsGuides ? followGuides() : runTrials());
+  if (options.isRouted) await runner.run(ROUTED_PROVIDER, () => runRoutedProvider(grounds, options.isResumed, say));
+  else await (options.followsGuides ? followGuides() : runTrials());
 } catch (error) {
   runner.addFailure('the cluster', error);
 }

@@ -1,9 +1,11 @@
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { ROUTED_PROVIDER } from './routed/scenario.js';
 
 export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
        npm run whole-cluster -- --guides [STAGE…] [OPTIONS]
+       npm run whole-cluster -- routed-provider [OPTIONS]
        npm run whole-cluster -- list
        npm run chaos -- [--minutes N] [--faults N] [--seed S] [--from N] [--only KIND,…] [OPTIONS]
 
@@ -18,6 +20,8 @@ export interface Options {
   /** A directory with built packages. If undefined, the packages are built first. */
   readonly packages: string | undefined;
   readonly followsGuides: boolean;
+  /** The scenario `routed-provider` has a cluster of its own. */
+  readonly isRouted: boolean;
   readonly isResumed: boolean;
   readonly isKept: boolean;
   readonly chaos: ChaosOptions;
@@ -57,11 +61,15 @@ export function readOptions(args: readonly string[]): Options {
   });
   if (values.guides && values.resume)
     throw new RangeError('--guides cannot be combined with --resume. To continue a run, name its next stages.');
+  const isRouted = positionals.includes(ROUTED_PROVIDER.name);
+  if (isRouted && (values.guides || positionals.length > 1))
+    throw new RangeError(`${ROUTED_PROVIDER.name} runs alone.`);
   const faults = readWholeNumber('faults', values.faults);
   return {
     trials: positionals,
     packages: values.packages === undefined ? undefined : resolve(values.packages),
     followsGuides: values.guides,
+    isRouted,
     isResumed: values.resume,
     isKept: values.keep,
     chaos: {

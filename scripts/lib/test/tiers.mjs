@@ -193,6 +193,16 @@ export const UNIT_TIERS = [
     timeoutMinutes: 240,
   },
   {
+    name: 'rented-pair',
+    what: 'two servers at a provider that routes their addresses',
+    packages: WHOLE_CLUSTER,
+    command: node('dist/test/whole-cluster/run.js'),
+    ...scenarios,
+    setupSeconds: 0,
+    typicalSeconds: 2400,
+    timeoutMinutes: 120,
+  },
+  {
     name: 'two-servers',
     what: 'the guides for two servers, from empty hosts to the replacement of a dead server',
     packages: WHOLE_CLUSTER,

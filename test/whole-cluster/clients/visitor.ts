@@ -19,11 +19,20 @@ interface Stored {
   readonly cronRuns: readonly string[];
 }
 
+let siteAddress = VIRTUAL_IP;
+
+/** Changes the address at which visitors find the site, as its DNS record would. */
+export function pointDomainAt(address: string): void {
+  siteAddress = address;
+}
+
+const currentVisitor = (): string | undefined =>
+  VISITOR_ADDRESSES[Math.floor(Date.now() / VISIT_MS) % VISITOR_ADDRESSES.length];
+
 /** Requests a path of the site by HTTPS, and verifies the certificate. */
-function visit(path: string): Promise<string> {
+export function visit(path: string, localAddress = currentVisitor()): Promise<string> {
   const [ca, headers] = [readFileSync(SITE_ROOT_FILE, 'utf8'), { host: SITE.domain }];
-  const localAddress = VISITOR_ADDRESSES[Math.floor(Date.now() / VISIT_MS) % VISITOR_ADDRESSES.length];
-  return fetchOnce({ host: VIRTUAL_IP, localAddress, servername: SITE.domain, ca, path, headers }, PAGE_TIMEOUT_MS);
+  return fetchOnce({ host: siteAddress, localAddress, servername: SITE.domain, ca, path, headers }, PAGE_TIMEOUT_MS);
 }
 
 export async function expectPage(path: string, wanted: string): Promise<void> {

@@ -1,48 +1,39 @@
-import { appendFile, readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
 import { SFTP_PORT } from '#libs/contracts';
 import { SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
-import { eventually } from '../../../lab/src/checks/expect.js';
 import { writeDuring } from '../clients/write-during.js';
 import { RECOVERY_MS, type WholeCluster } from './cluster.js';
 import { MAILBOX, SITE, SMS, VIRTUAL_IP, WEB_SERVICE } from './layout.js';
 import { makeHighlyAvailable } from './second-server.js';
 import { obtainCertificate, publishSite } from './site.js';
+import { readFinishedSteps, runSteps, type Steps } from './steps.js';
 
 const ALL_ROLES = 'director,storage,sms,app-server,dns,mail';
 const WAIT = `--wait ${RECOVERY_MS / 1000}`;
 const MAKE_HIGHLY_AVAILABLE = 'Make it highly available while a visitor writes';
-const STEPS: Readonly<Record<string, (cluster: WholeCluster, say: (line: string) => void) => Promise<unknown>>> = {
+const STEPS: Steps = {
   'Let the first server host sites': ({ servers: [first] }) =>
     first.run(`directorate-setup --yes --hosting ${VIRTUAL_IP} --store-size 256M`),
   'Add a site': (cluster) => cluster.cli(`sites add ${SITE.domain} --user ${SITE.name} --quota 100M --wait`),
   'Publish the site': publishSite,
   "Slow the site's health checks down": slowHealthChecks,
-  'Obtain a certificate': obtainCertificate,
+  'Obtain a certificate': (cluster) => obtainCertificate(cluster),
   [MAKE_HIGHLY_AVAILABLE]: (cluster, say) => writeDuring(() => makeHighlyAvailable(cluster), say),
   'Give both servers all roles': addRoles,
   'Balance the SMS gateways': balanceGateways,
   'Give the site a DNS zone': addZone,
   'Slow the other health checks down': slowHealthChecks,
-  'Give the site a mailbox': addMailbox,
+  'Give the site a mailbox': (cluster) => addMailbox(cluster, MAILBOX.server),
   // With so few visitors, the connections that a failed server leaves behind would keep wlc away from it for minutes.
   'Send visitors to the servers in turn': (cluster) =>
     cluster.cli(`services update ${WEB_SERVICE} --scheduler rr ${WAIT}`),
 };
 
-/** Configures the cluster with the commands of the manual. Skips the steps that an earlier run on these disks finished. */
+/** Configures the cluster with the commands of the manual. */
 export async function setUpCluster(cluster: WholeCluster, say: (line: string) => void): Promise<void> {
-  const record = join(cluster.directory, 'finished-steps');
-  const finished = (await readFile(record, 'utf8').catch(() => '')).split('\n');
+  const finished = await readFinishedSteps(cluster);
   if (!finished.includes(MAKE_HIGHLY_AVAILABLE)) cluster.managerAddress = cluster.servers[0].address;
-  for (const [title, step] of Object.entries(STEPS)) {
-    if (finished.includes(title)) continue;
-    await eventually('the manager to respond', RECOVERY_MS, () => cluster.api.get('/health'), 3000);
-    say(title);
-    await step(cluster, say);
-    await appendFile(record, `${title}\n`);
-  }
+  await runSteps(cluster, STEPS, say);
 }
 
 async function addRoles(cluster: WholeCluster): Promise<void> {
@@ -63,8 +54,8 @@ async function addZone(cluster: WholeCluster): Promise<void> {
   await cluster.cli(`sites dns add ${SITE.name} ${SITE.domain} ${WAIT}`);
 }
 
-async function addMailbox(cluster: WholeCluster): Promise<void> {
-  const service = `--host-name mail.hosting.example --address ${MAILBOX.server} --store main`;
+export async function addMailbox(cluster: WholeCluster, address: string): Promise<void> {
+  const service = `--host-name mail.hosting.example --address ${address} --store main`;
   await cluster.cli(`sites mail-services add main ${service}`);
   await cluster.cli(`sites mail-domains add ${SITE.name} ${SITE.domain}`);
   await cluster.cli(`sites mailboxes add ${SITE.name} ${MAILBOX.address} --password`, `${MAILBOX.password}\n`);

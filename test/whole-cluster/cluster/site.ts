@@ -25,6 +25,7 @@ if (!$isWritten) throw new Exception('The line was not written.');`;
 const PAGES = {
   'index.html': PAGE_TEXT,
   'install.php': `<?php ${CONNECT} $db->query('CREATE TABLE IF NOT EXISTS entry (id serial, name text)'); echo 'done';`,
+  'who.php': `<?php echo gethostname(), ' ', $_SERVER['REMOTE_ADDR'];`,
   'file.php': `<?php ${append('lines', "$_GET['key']")} echo 'done';`,
   'row.php': `<?php ${CONNECT}
 // WordPress asks this before it writes. MariaDB needs a temporary file for it, so it is the first to fail on a full disk.
@@ -67,8 +68,8 @@ export async function publishSite(cluster: WholeCluster): Promise<void> {
 }
 
 /** Waits for the certificate, because the CA does not outlive this run. */
-export async function obtainCertificate(cluster: WholeCluster): Promise<void> {
-  const ca = await startTestCa(outside, CLUSTER_DIRECTORY, { clientAddress: SWITCH_ADDRESS, siteAddress: VIRTUAL_IP });
+export async function obtainCertificate(cluster: WholeCluster, siteAddress = VIRTUAL_IP): Promise<void> {
+  const ca = await startTestCa(outside, CLUSTER_DIRECTORY, { clientAddress: SWITCH_ADDRESS, siteAddress });
   await copyFile(ca.rootFile, SITE_ROOT_FILE);
   await cluster.api.send('POST', '/certificate-authorities', { name: 'pebble', spec: ca.spec });
   const hasCertificate = async (): Promise<boolean> => {

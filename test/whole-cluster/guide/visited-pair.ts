@@ -18,12 +18,17 @@ export class VisitedPair {
     readonly cluster: WholeCluster,
     private readonly writers: readonly Writer[],
     readonly say: (line: string) => void,
+    private readonly watchAddresses = watchRoleAddresses,
   ) {}
 
-  /** Throws if a write that was confirmed during the event is lost, or if both servers had the address of a role. */
-  async observe(title: string, event: () => Promise<unknown>): Promise<void> {
+  observe(title: string, event: () => Promise<unknown>): Promise<void> {
     this.say(title);
-    await (this.arpWatch ??= watchRoleAddresses((reply) => this.arpReplies.push(reply)));
+    return this.check(event);
+  }
+
+  /** Throws if a write that was confirmed during the event is lost, or if both servers had the address of a role. */
+  async check(event: () => Promise<unknown>): Promise<void> {
+    await (this.arpWatch ??= this.watchAddresses((reply) => this.arpReplies.push(reply)));
     await writeDuring(event, this.say, this.writers);
     const replies = this.arpReplies.splice(0);
     expect(replies.length > 0, 'No role address replied to ARP, so two writers would go unseen.');
