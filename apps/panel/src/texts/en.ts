@@ -18,6 +18,7 @@ import { manager } from './en/manager.js';
 import { metrics } from './en/metrics.js';
 import { moves } from './en/moves.js';
 import { nodeNetwork } from './en/node-network.js';
+import { overlay } from './en/overlay.js';
 import { people } from './en/people.js';
 import { redundancy } from './en/redundancy.js';
 import { rolling } from './en/rolling.js';
@@ -70,6 +71,7 @@ export const en = {
   ...metrics,
   ...moves,
   nodeNetwork,
+  overlay,
   ...people,
   ...redundancy,
   ...rolling,

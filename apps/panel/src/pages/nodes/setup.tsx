@@ -19,6 +19,7 @@ import { space } from '../../ui/space.js';
 import { Usage } from '../../ui/usage.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { Writable } from '../../ui/writable.js';
+import { OverlayCard } from './overlay-card.js';
 
 type Cluster = Schemas['ClusterView'];
 type Candidate = Schemas['QuorumIpCandidateView'];
@@ -228,6 +229,7 @@ export function SetupPage(): ReactElement {
                   </div>
                 </CardBody>
               </Card>
+              {present.status.isSetUp && <OverlayCard />}
               {present.status.advice.length > 0 && (
                 <Alert isInline variant="info" title={t.advice}>
                   <ul>
