@@ -61,6 +61,10 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     isClusterAddress: (device, address): boolean => isClusterAddress(features, device, address),
     onAddressLost: () => queue.reconnect('an address of this node was removed'),
   });
+  const overlay = overlayFeature(context, {
+    isClusterAddress: (device, address): boolean => isClusterAddress(features, device, address),
+    onRemoved: () => queue.reconnect('the overlay network was removed'),
+  });
   const loadBalancing = loadBalancingFeature(context, network.exports);
   const storage = storageFeature(context, { backups: () => backups.exports.storeBackups });
   const databases = databasesFeature(context, { backups: () => backups.exports.databaseBackups });
@@ -85,7 +89,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
   /** Every feature of the agent, in the order in which their parts are reconciled. */
   const features = [
     network,
-    overlayFeature(context, { onRemoved: () => queue.reconnect('the overlay network was removed') }),
+    overlay,
     loadBalancing,
     storage,
     databases,

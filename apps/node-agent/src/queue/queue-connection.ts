@@ -61,8 +61,8 @@ export class QueueConnection {
   private readonly backoff: Backoff;
   private readonly direct: DirectAccess;
   private current: QueueStatus;
-  /** Since when the password has been refused although the manager is ready. Null if that is not the case. */
-  private refusedSinceMs: number | null = null;
+  /** Where and since when the password has been refused although the manager is ready. */
+  private refusal: { readonly address: string; readonly sinceMs: number } | null = null;
 
   constructor(private readonly options: QueueConnectionOptions) {
     this.direct = new DirectAccess(options);
@@ -158,7 +158,7 @@ export class QueueConnection {
       lastFault: null,
       isExpelled: false,
     };
-    this.refusedSinceMs = null;
+    this.refusal = null;
     log.info('connected to the queue', { address: access.address, port: access.port });
     outbox.attach(session);
     this.options.onConnected();
@@ -180,9 +180,11 @@ export class QueueConnection {
     const member = identity.member();
     const isRefused = isLoginRefused(error);
     if (isRefused && this.current.isExpelled) return true;
+    // A removed node has no overlay, so only one of the manager's addresses may answer at all.
+    if (!isRefused && this.refusal !== null && address !== this.refusal.address) return this.current.isExpelled;
     const isMeant = isRefused && member !== null && (await isManagerReady(member, address));
-    this.refusedSinceMs = isMeant ? (this.refusedSinceMs ?? clock.monotonicMs()) : null;
-    return this.refusedSinceMs !== null && clock.monotonicMs() - this.refusedSinceMs >= EXPELLED_AFTER_MS;
+    this.refusal = isMeant ? (this.refusal ?? { address, sinceMs: clock.monotonicMs() }) : null;
+    return this.refusal !== null && clock.monotonicMs() - this.refusal.sinceMs >= EXPELLED_AFTER_MS;
   }
 
   private note(lastFault: string): void {

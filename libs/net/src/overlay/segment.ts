@@ -51,7 +51,9 @@ const entriesJson = z.array(z.object({ mac: z.string(), dst: z.string().optional
 const rulesJson = z.array(
   z.object({ priority: z.number(), src: z.string(), fwmark: z.string().optional(), table: z.string().optional() }),
 );
-const routesJson = z.array(z.object({ gateway: z.string().optional(), table: z.string().optional() }));
+const routesJson = z.array(
+  z.object({ dev: z.string().optional(), gateway: z.string().optional(), table: z.string().optional() }),
+);
 
 /** Parses `bridge -json fdb show dev DEVICE`. */
 export const parseForwardingEntries = (text: string): string[] =>
@@ -70,7 +72,7 @@ export const parseReturnRouting = (rules: string, routes: string): ReturnRouting
     ),
   routes: routesJson
     .parse(JSON.parse(routes))
-    .filter(isOurs)
+    .filter((route) => isOurs(route) && route.dev === OVERLAY_DEVICE)
     .map(({ gateway, table }) => renderRoute(gateway, Number(table))),
 });
 

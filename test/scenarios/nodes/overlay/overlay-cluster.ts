@@ -1,5 +1,5 @@
 import type { Schemas } from '#libs/api-client';
-import { eventually, waitUnless } from '../../../../lab/src/checks/expect.js';
+import { eventually, expect, waitUnless } from '../../../../lab/src/checks/expect.js';
 import type { MachineSpec } from '../../../../lab/src/index.js';
 import { RoleCluster } from '../../redundancy/role-cluster.js';
 import { RESPONDER, RESPONDER_PORT } from '../../support/agent.js';
@@ -89,6 +89,8 @@ export class OverlayCluster {
     await this.cli('overlay enable --wait');
     await cluster.join(LATECOMER);
     await this.untilState('up');
+    const shown = await this.cli('overlay show');
+    expect(/server-3 +10\.213\.74\.3 +up/.test(shown), `overlay show printed ${shown}`);
     await this.cli('director-settings update --failover on --failover-advert 1000');
     const nodeIds = MEMBERS.map((one) => cluster.nodeId(one));
     const payload = { service: RESPONDER, action: 'start' };

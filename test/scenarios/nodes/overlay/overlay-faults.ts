@@ -2,7 +2,7 @@ import type { Schemas } from '#libs/api-client';
 import { OVERLAY_PORT } from '#libs/contracts';
 import { eventually, expect, expectEqual, waitUnlessEqual } from '../../../../lab/src/checks/expect.js';
 import type { Scenario } from '../../support/scenario.js';
-import { DIRECTORS, LATECOMER, type OverlayCluster, WAIT_MS } from './overlay-cluster.js';
+import { DIRECTORS, LATECOMER, MEMBERS, type OverlayCluster, WAIT_MS } from './overlay-cluster.js';
 import { untilServed } from './visits.js';
 
 const [HOLDER] = DIRECTORS;
@@ -16,7 +16,7 @@ const DAMAGES = [
 ] as const;
 
 async function whileDropping(overlay: OverlayCluster, packets: string, check: () => Promise<unknown>): Promise<void> {
-  const chain = `chain input { type filter hook input priority 0; ${packets} udp dport ${OVERLAY_PORT} drop; };`;
+  const chain = `chain wire { type filter hook prerouting priority -500; ${packets} udp dport ${OVERLAY_PORT} drop; };`;
   await overlay.cluster.run(LATECOMER, 'nft', `table inet fault { ${chain} }`);
   await check();
   await overlay.cluster.run(LATECOMER, 'nft', 'delete table inet fault');
@@ -53,6 +53,8 @@ export const overlayFaults: Scenario<OverlayCluster> = {
       await overlay.shell(node, command);
       measure(`${command} on ${node.name}: all servers answer after ${await untilServed(overlay)} ms`);
     }
+    await overlay.shell(LATECOMER, `: >${overlay.cluster.agent(LATECOMER).folder}/overlay.key; ip link delete dnet0`);
+    measure(`after the loss of its key, ${LATECOMER.name} answers after ${await untilServed(overlay)} ms`);
     await whileDropping(overlay, 'iifname eth0', async () =>
       measure(`the second network carries the overlay after ${await untilServed(overlay)} ms`),
     );
@@ -60,7 +62,11 @@ export const overlayFaults: Scenario<OverlayCluster> = {
       await overlay.untilState('degraded', /does not reach server-\d.* UDP port 7485/);
       await untilAlarmed(overlay);
     });
-    await whileDropping(overlay, 'meta length > 1400', () => overlay.untilState('degraded', /^Large packets/));
+    await whileDropping(overlay, 'meta length > 1400', async () => {
+      await overlay.untilState('degraded', /^Large packets/);
+      for (const one of MEMBERS) await overlay.shell(one, 'ip link set eth0 mtu 1400; ip link set eth1 mtu 1400');
+      await overlay.untilState('up');
+    });
     const refusal = await overlay.cli('overlay disable').catch(String);
     expect(refusal.includes('in use: the service tcp-ipv4'), `overlay disable: ${refusal}`);
     await removeLatecomer(overlay);

@@ -3,6 +3,7 @@ import { type CommandPayload, NETWORK_CONFIRM_SECONDS, type NetworkChange, netwo
 import { canonicalAddress } from '#libs/domain';
 import { DomainError, messageOf } from '#libs/errors';
 import { NO_NETWORK_SETTINGS } from '#libs/net';
+import { OVERLAY_DEVICE } from '#libs/net';
 import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
@@ -42,7 +43,7 @@ export class NodeNetwork {
     return {
       ...(report?.networkSettings ?? { confirmed: NO_NETWORK_SETTINGS, pending: null }),
       addresses: (report?.addresses ?? [])
-        .filter((one) => !one.managed && isOwnAddress(one))
+        .filter((one) => !one.managed && one.device !== OVERLAY_DEVICE && isOwnAddress(one))
         .map(({ device, address, prefixLength }) => ({ device, address, prefixLength })),
       obstacle: this.findObstacle(id, name),
     };

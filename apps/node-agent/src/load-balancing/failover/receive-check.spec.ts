@@ -41,6 +41,18 @@ describe(ReceiveCheck.name, () => {
     expect([receiveCheck.isDeaf(), receiveCheck.wasLeftAlone()]).toEqual([false, true]);
   });
 
+  it('asks the router on its own device, if VRRP uses the overlay', async () => {
+    const overOverlay = new ReceiveCheck({
+      network: {
+        routeTo: () => Promise.resolve({ device: 'eth0', via: '172.31.1.1', source: null }),
+        probeNeighbour: (_address, device) => Promise.resolve(device === 'eth0' ? '02:00:00:00:00:01' : null),
+      },
+      ownAddresses: () => [{ device: 'dnet0', address: '10.0.0.2', prefixLength: 24, mac: null }],
+    });
+    await overOverlay.listen(sharedIps(), documentOf(1));
+    expect(overOverlay.wasLeftAlone()).toBe(true);
+  });
+
   it('reports that it receives nothing when no director or server answers twice in a row', async () => {
     expect(await listen('10.0.0.3')).toBe(false);
     expect(await listen('10.0.0.12')).toBe(false);

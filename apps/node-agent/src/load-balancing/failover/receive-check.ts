@@ -1,6 +1,7 @@
 import type { FailoverSection, MachineState } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
 import type { NetworkPort } from '#libs/host';
+import { OVERLAY_DEVICE } from '#libs/net';
 import type { OwnAddress } from '../../machine/machine-facts.js';
 import { listGateways, listRealServers, listVoters } from './cluster-hosts.js';
 
@@ -63,9 +64,13 @@ export class ReceiveCheck {
   }
 
   /** Resolves at the first answer. */
-  private async hasAnswer(addresses: readonly string[], { device }: OwnAddress): Promise<boolean> {
+  private async hasAnswer(addresses: readonly string[], own: OwnAddress): Promise<boolean> {
+    const { network } = this.options;
     const asked = addresses.map(async (address) => {
-      if ((await this.options.network.probeNeighbour(address, device)) === null) throw new Error('no answer');
+      // The router is not in the overlay.
+      const isOutside = own.device === OVERLAY_DEVICE && !isInNetwork(address, own.address, own.prefixLength);
+      const route = isOutside ? await network.routeTo(address) : null;
+      if ((await network.probeNeighbour(address, route?.device ?? own.device)) === null) throw new Error('no answer');
     });
     return Promise.any(asked).then(
       () => true,

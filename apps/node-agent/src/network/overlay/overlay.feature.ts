@@ -8,12 +8,15 @@ import { answersPing } from '../../shared/answers-ping.js';
 import { oneLine } from '../../shared/one-line.js';
 import { WakeableLoop } from '../../shared/wakeable-loop.js';
 import { LinkWatch } from './link-watch.js';
-import { OVERLAY_PROGRAMS, OverlayPart } from './overlay.part.js';
+import { OVERLAY_PROGRAMS, OverlayPart, type OverlayPartOptions } from './overlay.part.js';
 
 const PING_INTERVAL_MS = 3000;
 
 /** The cluster's own encrypted network, and the return path of the requests that are balanced over it. */
-export function overlayFeature(context: FeatureContext, { onRemoved }: { readonly onRemoved: () => void }) {
+export function overlayFeature(
+  context: FeatureContext,
+  dependencies: Pick<OverlayPartOptions, 'isClusterAddress' | 'onRemoved'>,
+) {
   const { host, directory, clock, log } = context;
   const tunnel = new OverlayTunnel(host.commands);
   const part = new OverlayPart({
@@ -23,7 +26,7 @@ export function overlayFeature(context: FeatureContext, { onRemoved }: { readonl
     hasNetworkChanged: trackNetworkChanges(),
     directory,
     clock,
-    onRemoved,
+    ...dependencies,
   });
   const links = new LinkWatch({
     section: () => (part.publicKey === null || part.fault !== null ? undefined : context.document()?.sections?.overlay),

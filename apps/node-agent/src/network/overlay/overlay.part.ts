@@ -2,7 +2,7 @@ import { type MachineState, OVERLAY_PACKAGE, type OverlaySection } from '#libs/c
 import { canonicalAddress, virtualAddressesOf } from '#libs/domain';
 import { messageOf } from '#libs/errors';
 import { missingPackagesOf, type NetworkPort, type OverlaySegment, type OverlayTunnel } from '#libs/host';
-import { isInOverlay, renderOverlayRules } from '#libs/net';
+import { isInOverlay, OVERLAY_DEVICE, renderOverlayRules } from '#libs/net';
 import type { Failure, MachinePart, PartResult } from '../../machine-state/part.js';
 import type { Clock } from '../../shared/clock.js';
 import type { StateDirectory } from '../../shared/state-directory.js';
@@ -22,6 +22,7 @@ export interface OverlayPartOptions {
   readonly hasNetworkChanged: () => boolean;
   readonly directory: StateDirectory;
   readonly clock: Clock;
+  readonly isClusterAddress: (device: string, address: string) => boolean;
   readonly onRemoved: () => void;
 }
 
@@ -93,28 +94,37 @@ export class OverlayPart implements MachinePart {
   }
 
   private async setUp(wanted: Wanted, steps: string[]): Promise<Failure[]> {
-    const { tunnel, segment, directory, clock, hasNetworkChanged } = this.options;
+    const { directory, clock, hasNetworkChanged } = this.options;
     const [text, nowMs] = [JSON.stringify(wanted), clock.monotonicMs()];
     if (hasNetworkChanged() || this.checked?.wanted !== text || nowMs - this.checked.atMs >= CHECK_MS) {
       this.checked = null;
       this.publicKey = await provideOverlayKey(directory);
       const [missing] = await missingPackagesOf(OVERLAY_PROGRAMS);
       if (missing !== undefined) return [{ subject: NAME, message: `${missing} is not installed.`, isPending: true }];
-      const desired = { publicKey: this.publicKey, keyFile: directory.pathOf(KEY_FILE), peers: wanted.peers };
-      await tunnel.setUp(desired, wanted.hostNumber, steps);
-      await segment.setUp(wanted, steps);
-      this.checked = { wanted: text, atMs: nowMs, rules: await this.renderRules(wanted) };
+      this.checked = { wanted: text, atMs: nowMs, rules: await this.setUpDevices(wanted, this.publicKey, steps) };
     }
     this.tables.write(this.checked.rules, steps);
     return [];
   }
 
-  private async renderRules(wanted: Wanted): Promise<string[]> {
-    const { segment, network } = this.options;
+  /** Returns the nftables rules that fit the node's addresses and routes. */
+  private async setUpDevices(wanted: Wanted, publicKey: string, steps: string[]): Promise<string[]> {
+    const { tunnel, segment, network, directory, isClusterAddress } = this.options;
+    const own = (await network.observe([])).addresses.filter(({ device }) => ![OVERLAY_DEVICE, 'lo'].includes(device));
+    // A node that joins later may have this network already. The overlay would cut it off from there.
+    const clash = own.find(
+      ({ device, address }) => isInOverlay(address, wanted.networks) && !isClusterAddress(device, address),
+    );
+    if (clash !== undefined)
+      throw new Error(`${clash.device} has the address ${clash.address} of the overlay's network.`);
+    await tunnel.setUp(
+      { publicKey, keyFile: directory.pathOf(KEY_FILE), peers: wanted.peers },
+      wanted.hostNumber,
+      steps,
+    );
+    await segment.setUp(wanted, steps);
     const exits = wanted.directed.length === 0 ? [] : await segment.readExits();
-    const { addresses } = await network.observe([]);
-    const ownAddresses = addresses.map(({ address }) => address).filter((one) => !isInOverlay(one, wanted.networks));
-    return renderOverlayRules({ ...wanted, ownAddresses, exits });
+    return renderOverlayRules({ ...wanted, exits, ownAddresses: own.map(({ address }) => address) });
   }
 
   private async remove(): Promise<string[]> {

@@ -1,7 +1,7 @@
 import type { MachineState, NetworkChange } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
 import type { LinuxLayout, NetworkPort } from '#libs/host';
-import { isTunnelDevice, isVirtualMacDevice } from '#libs/net';
+import { isInOverlay, isTunnelDevice, isVirtualMacDevice } from '#libs/net';
 import type { OwnAddress } from '../../machine/machine-facts.js';
 
 export interface ObstacleSources {
@@ -15,7 +15,8 @@ export interface ObstacleSources {
 
 /** Names the part of the cluster that would not follow if the node lost this address. */
 function findUserOf(address: string, document: MachineState | null): string | null {
-  const { arbiter, storeReplica, databaseServers } = document?.sections ?? {};
+  const { arbiter, storeReplica, databaseServers, overlay } = document?.sections ?? {};
+  if (isInOverlay(address, overlay?.networks)) return 'the other nodes of the overlay';
   if (storeReplica?.address === address) return 'the replication of a store';
   if (arbiter?.voters.some(({ addresses }) => addresses.includes(address)) === true) return 'the voters';
   return databaseServers?.some(({ pair }) => pair !== null) === true ? 'a database pair' : null;
