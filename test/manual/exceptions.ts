@@ -16,6 +16,12 @@ interface Exception {
 /** The commands of the guides that the tier `manual` leaves to other tests. */
 export const EXCEPTIONS: readonly Exception[] = [
   {
+    pattern: /^rented-servers\.md: directorate overlay /,
+    count: 2,
+    needs: 'WireGuard',
+    runBy: 'scenarios/nodes/overlay/overlay-cluster.ts',
+  },
+  {
     pattern: /^deployment\.md: /,
     sections: ['Two servers that do everything'],
     count: 6,
