@@ -57,7 +57,8 @@ export class ProviderController {
   /** Starts the calls that are due. They run in the background, so that a slow call delays no other. */
   advance(): void {
     const held = this.options.listHeld();
-    for (const route of this.routes) {
+    // An address that always fails must not get every call that the budget allows.
+    for (const route of this.routes.toSorted((one, other) => one.failedMoves - other.failedMoves)) {
       if (route.updateHolding(held) && route.destination !== null) this.watchClosely();
       // Moves can work while readings fail, because they have their own rate limit.
       if (route.phase === 'checking' && this.reads.isFailing) route.enter('misrouted');
@@ -144,7 +145,7 @@ export class ProviderController {
     const isWanted = (): boolean =>
       route.version === version && this.routes.includes(route) && route.isHeldAmong(this.options.listHeld());
     try {
-      await client.assign(route.network, isWanted);
+      await client.assign(route.network, isWanted, route.failedMoves > 0);
       if (route.version !== version) return;
       route.enter('verifying');
       this.reads.reset();

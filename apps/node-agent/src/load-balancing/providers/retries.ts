@@ -18,6 +18,10 @@ export class Retries {
     return this.series !== null;
   }
 
+  get failureCount(): number {
+    return this.series?.count ?? 0;
+  }
+
   isDue(): boolean {
     return this.series === null || this.clock.monotonicMs() >= this.series.dueMs;
   }
@@ -36,7 +40,7 @@ export class Retries {
     // If retries have used up the node's budget, their cause is still what the admin needs to know.
     this.series = {
       error: error instanceof BudgetSpent ? former : error,
-      count: count + 1,
+      count: error instanceof BudgetSpent ? count : count + 1,
       beganMs,
       dueMs: nowMs + pauseMs,
     };

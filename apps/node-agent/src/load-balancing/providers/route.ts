@@ -77,6 +77,10 @@ export class Route {
     this.dampedUntilMs = 0;
   }
 
+  get failedMoves(): number {
+    return this.moves.failureCount;
+  }
+
   isMoveDue(): boolean {
     return this.phase === 'misrouted' && this.moves.isDue() && this.clock.monotonicMs() >= this.dampedUntilMs;
   }

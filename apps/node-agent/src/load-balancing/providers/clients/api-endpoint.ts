@@ -54,9 +54,10 @@ export class ApiEndpoint {
         request(url, options, resolve).on('error', reject).end(body);
       });
       const answer = { status: response.statusCode ?? 0, headers: response.headers, body: await readJson(response) };
-      if (UNAVAILABLE.has(answer.status)) throw new Error(`HTTP ${answer.status}`);
+      assertAvailable(url, answer.status);
       return answer;
     } catch (error) {
+      if (error instanceof ProviderError) throw error;
       if (timeout.aborted) throw new ProviderError('slow', `${url.host} did not answer within ${timeoutMs / 1000} s.`);
       const cause = error instanceof AggregateError ? error.errors.map(messageOf).join(', ') : messageOf(error);
       throw new ProviderError('unreachable', `${url.host} is not available: ${cause}.`);
@@ -76,6 +77,10 @@ export class ApiEndpoint {
       (error: unknown) => done(new Error(messageOf(error)), []),
     );
   };
+}
+
+export function assertAvailable({ host }: URL, status: number): void {
+  if (UNAVAILABLE.has(status)) throw new ProviderError('unreachable', `${host} is not available: HTTP ${status}.`);
 }
 
 async function readJson(response: AsyncIterable<Buffer>): Promise<unknown> {

@@ -54,7 +54,9 @@ export class CallBudget {
 
   /** Makes the call if the budget allows it, and throws `rate-limited` otherwise. */
   async spend<T>(call: () => Promise<T>): Promise<T> {
-    this.reserve();
+    this.assertAvailable(0);
+    this.fullAtMs += this.refillMs;
+    this.save();
     try {
       return await call();
     } catch (error) {
@@ -67,16 +69,19 @@ export class CallBudget {
     }
   }
 
-  private reserve(): void {
+  /** Retries for one address must leave enough for the failover of the others. */
+  assertMayRetry(): void {
+    this.assertAvailable(Math.min((this.options.minimumBurst - 1) * this.refillMs, this.capacityMs / 2));
+  }
+
+  private assertAvailable(keptMs: number): void {
     const nowMs = this.options.clock.now().getTime();
     // The upper bounds matter after the clock was set back.
     this.fullAtMs = Math.min(Math.max(this.fullAtMs, nowMs), nowMs + this.capacityMs);
     if (this.pausedUntilMs > nowMs + HOUR_MS) this.pausedUntilMs = 0;
     if (this.pausedUntilMs > nowMs) throw rateLimitReached(this.pausedUntilMs - nowMs);
-    const waitMs = this.fullAtMs + this.refillMs - this.capacityMs - nowMs;
+    const waitMs = this.fullAtMs + this.refillMs + keptMs - this.capacityMs - nowMs;
     if (waitMs > 0) throw new BudgetSpent(waitMs);
-    this.fullAtMs += this.refillMs;
-    this.save();
   }
 
   /** A slow or full disk must not delay a failover. */

@@ -18,7 +18,7 @@ import {
 import { type Destination, type Pace, type ProviderClient, ProviderError } from './provider-client.js';
 
 /** A project may make 3,600 calls an hour. The rest is left to the admin's other tools. */
-const CALLS_PER_HOUR = { reads: 1800, moves: 600 };
+const CALLS_PER_HOUR = { reads: 2400, moves: 600 };
 const PAGE_SIZE = 50;
 const PAGES_MAX = 100;
 const ACTION_POLL_MS = 500;
@@ -78,7 +78,8 @@ export class HetznerCloud implements ProviderClient {
     });
   }
 
-  async assign(wanted: RoutedNetwork, isWanted: () => boolean): Promise<void> {
+  async assign(wanted: RoutedNetwork, isWanted: () => boolean, isRetry = false): Promise<void> {
+    if (isRetry) for (const budget of [this.moves, this.reads]) budget.assertMayRetry();
     if (this.preparedAtMs === null) await this.listing.run(() => this.refresh());
     const found = findNetwork(this.floatingIps, wanted);
     if (found instanceof ProviderError) throw found;

@@ -15,7 +15,7 @@ import {
   toDestination,
 } from './hetzner-account.js';
 import { type Destination, type Pace, type ProviderClient, ProviderError } from './provider-client.js';
-import { RobotLogins } from './robot-logins.js';
+import { FailedLogins } from './failed-logins.js';
 
 /** Robot has a limit for each kind of request. */
 const CALLS_PER_HOUR = { servers: 200, reads: 100, moves: 50 };
@@ -23,6 +23,7 @@ const CALLS_PER_HOUR = { servers: 200, reads: 100, moves: 50 };
 const MOVE_TIMEOUT_MS = 180_000;
 const RATE_LIMIT_PAUSE_MS = 300_000;
 const LOGIN_FRESH_MS = 5000;
+const REJECTED = 'Hetzner Robot rejects the login. Set the name and the password of the web service user.';
 
 const countBits = (netmask: string): number =>
   bytesOfAddress(netmask).reduce((sum, byte) => sum + byte.toString(2).replaceAll('0', '').length, 0);
@@ -52,7 +53,7 @@ type FailoverIp = z.infer<typeof failoverIp>;
 /** Moves the failover IPs and subnets of dedicated servers. */
 export class HetznerRobot implements ProviderClient {
   private readonly budgets: Readonly<Record<keyof typeof CALLS_PER_HOUR, CallBudget>>;
-  private readonly logins: RobotLogins;
+  private readonly logins: FailedLogins;
   /** Parallel requests with a revoked password would each count as a failed login. */
   private readonly oneAtATime = new Mutex();
   private servers: readonly Server[] = [];
@@ -61,7 +62,7 @@ export class HetznerRobot implements ProviderClient {
   private loggedInAtMs = -Infinity;
 
   constructor(private readonly options: HetznerOptions) {
-    this.logins = new RobotLogins(options);
+    this.logins = new FailedLogins(options);
     this.budgets = {
       servers: createBudget(options, 'servers', CALLS_PER_HOUR.servers),
       reads: createBudget(options, 'reads', CALLS_PER_HOUR.reads),
@@ -89,7 +90,8 @@ export class HetznerRobot implements ProviderClient {
     });
   }
 
-  async assign(wanted: RoutedNetwork, isWanted: () => boolean): Promise<void> {
+  async assign(wanted: RoutedNetwork, isWanted: () => boolean, isRetry = false): Promise<void> {
+    if (isRetry) this.budgets.moves.assertMayRetry();
     const found = await this.oneAtATime.run(async () => {
       await this.proveLogin();
       return findNetwork(this.failoverIps ?? (await this.readFailoverIps()), wanted);
@@ -163,7 +165,7 @@ export class HetznerRobot implements ProviderClient {
           ? { method: 'GET', path, headers }
           : { method: 'POST', path, headers, body: form.toString(), timeoutMs: MOVE_TIMEOUT_MS },
       );
-      if (response.status === 401) throw await this.logins.recordFailure();
+      if (response.status === 401) throw await this.logins.recordFailure(REJECTED);
       this.loggedInAtMs = Math.max(this.loggedInAtMs, beganMs);
       if (readError(response).code === 'RATE_LIMIT_EXCEEDED') throw rateLimitReached(RATE_LIMIT_PAUSE_MS);
       return response;

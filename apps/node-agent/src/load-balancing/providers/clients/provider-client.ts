@@ -25,7 +25,7 @@ export interface ProviderClient {
   /** Returns one result for each network, in the same order. */
   readDestinations(networks: readonly RoutedNetwork[]): Promise<(Destination | ProviderError)[]>;
   /** Resolves when the provider claims to route the network here. Changes nothing once `isWanted` returns false. */
-  assign(network: RoutedNetwork, isWanted: () => boolean): Promise<void>;
+  assign(network: RoutedNetwork, isWanted: () => boolean, isRetry?: boolean): Promise<void>;
 }
 
 export class ProviderError extends Error {

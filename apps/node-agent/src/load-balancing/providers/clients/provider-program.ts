@@ -13,6 +13,7 @@ import {
   ProviderError,
   type ProviderNode,
 } from './provider-client.js';
+import { FailedLogins } from './failed-logins.js';
 
 const TIMEOUTS_MS = { holder: 30_000, assign: 180_000 };
 const MOVES_PER_HOUR = 300;
@@ -23,8 +24,8 @@ const FAULTS: Readonly<Record<number, readonly [RoutingFault['code'], retryAfter
   69: ['unreachable', 0],
   73: ['locked', 0],
   75: ['rate-limited', 60_000],
-  77: ['bad-credentials', 660_000],
 };
+const BAD_CREDENTIALS = 77;
 
 export interface ProviderProgramOptions {
   readonly provider: AddressProvider;
@@ -39,10 +40,12 @@ export interface ProviderProgramOptions {
 /** Calls any provider through a program of the node's admin. */
 export class ProviderProgram implements ProviderClient {
   private readonly moves: CallBudget;
+  private readonly logins: FailedLogins;
 
   constructor(private readonly options: ProviderProgramOptions) {
     const { id, nodes, networks } = options.provider;
     const limit = { callsPerHour: MOVES_PER_HOUR, nodeCount: nodes.length, minimumBurst: networks.length };
+    this.logins = new FailedLogins(options);
     this.moves = new CallBudget({ ...options, ...limit, key: `${id} moves` });
   }
 
@@ -64,7 +67,8 @@ export class ProviderProgram implements ProviderClient {
     return results;
   }
 
-  async assign(network: RoutedNetwork, isWanted: () => boolean): Promise<void> {
+  async assign(network: RoutedNetwork, isWanted: () => boolean, isRetry = false): Promise<void> {
+    if (isRetry) this.moves.assertMayRetry();
     if (isWanted()) await this.moves.spend(() => this.run('assign', [formatNetwork(network), this.options.node.name]));
   }
 
@@ -82,6 +86,7 @@ export class ProviderProgram implements ProviderClient {
 
   private async run(verb: keyof typeof TIMEOUTS_MS, args: readonly string[]): Promise<string> {
     const { commands, provider } = this.options;
+    this.logins.assertAllowed();
     const title = `"${provider.program} ${verb}"`;
     const { exitCode, stdout, stderr } = await commands
       .run({
@@ -97,12 +102,10 @@ export class ProviderProgram implements ProviderClient {
         throw new ProviderError('slow', `${title} did not end within ${TIMEOUTS_MS[verb] / 1000} s.`);
       });
     if (exitCode === 0) return stdout;
+    const message = `${title} exited with status ${exitCode}. ${stderr.trim().split('\n').at(-1) ?? ''}`;
+    if (exitCode === BAD_CREDENTIALS) throw await this.logins.recordFailure(message);
     const [code, retryAfterMs] = FAULTS[exitCode] ?? ['failed', 0];
-    throw new ProviderError(
-      code,
-      `${title} exited with status ${exitCode}. ${stderr.trim().split('\n').at(-1) ?? ''}`,
-      retryAfterMs,
-    );
+    throw new ProviderError(code, message, retryAfterMs);
   }
 
   /** The program runs with the agent's privileges, so no other user may be able to replace it. */
