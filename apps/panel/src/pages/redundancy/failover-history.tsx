@@ -23,7 +23,7 @@ const COLUMNS: readonly Column<Schemas['RoleSwitchView']>[] = [
       orderedBy ?? (confirmedBy === null ? t.deciders[decidedBy] : t.confirmedBy(confirmedBy)),
   },
   { heading: t.epoch, value: ({ kind, epoch }) => (kind === 'virtual-ips' ? '–' : epoch) },
-  { heading: t.gap, value: ({ gapMs }) => t.gapOf(gapMs) },
+  { heading: t.gap, value: ({ gapMs, providerMs }) => `${t.gapOf(gapMs)}${t.providerTimeOf(providerMs)}` },
   { heading: t.kept, value: ({ connectionsKept }) => connectionsKept ?? t.unknown },
   { heading: t.lost, value: ({ connectionsLost }) => connectionsLost ?? t.unknown },
 ];

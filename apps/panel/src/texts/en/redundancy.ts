@@ -221,6 +221,7 @@ export const redundancy = {
     epoch: 'Epoch',
     gap: 'Gap',
     gapOf: (ms: number | null) => (ms === null ? 'Not measured' : `${ms} ms`),
+    providerTimeOf: (ms: number | undefined) => (ms === undefined ? '' : ` (provider: ${ms} ms)`),
     toDrill: 'Test failover with a drill',
   },
   managerPair: {
