@@ -25,6 +25,8 @@ import { readItems, readParts } from './read-parts.js';
 import { listMissingRoles, reassignServices, reassignStores } from './reassign-parts.js';
 import type { RecoverNode, RecoveryPlanView } from './recovery.dto.js';
 import { isLost, type PlacedPart, selectParts } from './select-parts.js';
+import { findProvider } from '../fleet/machine-documents/routed-addresses.js';
+import { readAddressProviders } from '../load-balancing/providers/address-provider.entity.js';
 
 export interface BegunRecovery {
   readonly operationId: string;
@@ -171,6 +173,7 @@ function warnOfSilentNodes(part: PlacedPart, members: readonly ReportingNode[]):
 async function warnOfMailAddress(tx: EntityManager, { name, addresses }: Machine): Promise<string[]> {
   const address = (await readMailService(tx))?.spec.address;
   if (address === undefined || networkOf(address, addresses) !== undefined) return [];
+  if (findProvider(address, { addressProviders: await readAddressProviders(tx) }) !== undefined) return [];
   return [
     `The mail service cannot start until you change its address, because ${address} is in no network of ${name}.`,
   ];
