@@ -22,6 +22,12 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'scenarios/nodes/overlay/overlay-cluster.ts',
   },
   {
+    pattern: /^address-providers\.md: /,
+    count: 4,
+    needs: 'a hosting provider',
+    runBy: 'e2e/load-balancing/address-providers.e2e-spec.ts',
+  },
+  {
     pattern: /^deployment\.md: /,
     sections: ['Two servers that do everything'],
     count: 6,

@@ -1,5 +1,5 @@
 import type { Redis } from 'ioredis';
-import { KNOWN_SECTIONS, type MachineState, type VirtualIpSwitch } from '#libs/contracts';
+import { KNOWN_SECTIONS, type MachineState, type ObservedRouting, type VirtualIpSwitch } from '#libs/contracts';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { HandMachine } from './hand-machine.js';
 import type { TestManager } from './manager.js';
@@ -21,6 +21,7 @@ interface Director {
   isInSync: boolean;
   isSilent: boolean;
   switches: VirtualIpSwitch[];
+  routing?: ObservedRouting[];
 }
 
 /** Two directors that share a virtual IP as soon as they are configured to, and hand it over on request. */
@@ -108,6 +109,7 @@ export class SharingDirectors {
     trouble,
     isInSync,
     switches,
+    routing,
   }: Director): Promise<void> {
     const groups = state?.sections?.failover?.groups ?? [];
     const mac = `02:00:00:00:00:${address.slice(-2)}`;
@@ -125,6 +127,7 @@ export class SharingDirectors {
     }));
     const change = {
       ...AGENT,
+      ...(routing && { routing }),
       schedulers: ['rr', 'wlc', 'mh'],
       addresses: carriesSince === null ? [own] : [own, { ...own, address: this.virtualIp, managed: true }],
       ...(groups.length === 0 ? {} : { failover: { groups: shared, trouble, isInSync, adverts, switches } }),
