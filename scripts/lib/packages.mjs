@@ -164,6 +164,12 @@ export const DATABASES = [
 /** The third-party modem driver, for the modem specs. */
 export const MODEMS = [{ package: 'gammu-smsd', anyOf: ['/usr/bin/gammu-smsd'] }];
 
+/** Hetzner's client, which checks the model of its API, and the BGP daemon of the manual's recipe. */
+export const PROVIDERS = [
+  { package: 'hcloud-cli', anyOf: ['/usr/bin/hcloud'] },
+  { package: 'bird2', anyOf: ['/usr/sbin/bird'] },
+];
+
 /** The package that a voter needs. */
 export const ETCD = { package: 'etcd-server', anyOf: ['/usr/bin/etcd'] };
 

@@ -126,3 +126,31 @@ describe('automatic failover in the settings', () => {
     expect(pair.second.state?.sections?.failover?.groups[0]).not.toHaveProperty('disabledUntil');
   });
 });
+
+describe('address providers', () => {
+  it('can be added, and show the fault that a director reports', async () => {
+    const dialog = page.getByRole('dialog');
+    await page.goto('/panel/address-providers');
+    await page.getByRole('button', { name: 'Add address provider' }).click();
+    await dialog.getByLabel(/^Name/).fill('hetzner');
+    await dialog.getByLabel(/^Addresses/).fill('198.51.100.7, 2001:db8:5::1');
+    await dialog.getByLabel(/^Token or password/).fill('a-token');
+    await dialog.getByLabel(/^Endpoint/).fill('http://127.0.0.1:9/v1');
+    await expectFit(page, 'address-provider-form');
+    await dialog.getByRole('button', { name: 'Save' }).click();
+    await page.getByText('No node reports on 2001:db8:5::/64.').waitFor();
+    const { items } = (await admin.get('/address-providers')).body as { items: { id: string }[] };
+    const nothing = { heldSince: null, confirmedAt: null, routedTo: null, checkedAt: null, correctedFrom: null };
+    const fault = { code: 'bad-credentials', message: 'Hetzner Cloud rejects the token.' } as const;
+    pair.first.isSilent = false;
+    pair.first.routing = items.map(({ id }) => ({
+      providerId: id,
+      address: '198.51.100.7',
+      prefixLength: 32,
+      ...nothing,
+      fault,
+    }));
+    await page.getByText('Bad credentials').waitFor();
+    await expectFit(page, 'address-providers');
+  });
+});

@@ -40,7 +40,7 @@ async function proveDrill(rented: ProviderCluster, measure: Measure): Promise<vo
   await untilMaintenanceSays('The provider still routes');
   model.fault = null;
   await untilMaintenanceSays('"safe"');
-  await cluster.api.call('DELETE', path);
+  await cluster.api.change('DELETE', path);
 }
 
 async function provePowerCut(rented: ProviderCluster, measure: Measure): Promise<void> {
