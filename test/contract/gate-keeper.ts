@@ -6,6 +6,7 @@
 import { createInterface } from 'node:readline';
 import { mock } from 'node:test';
 import { KernelGate, LinuxNetwork, SpawnRunner } from '#libs/host';
+import { roleMacOf } from '#libs/net';
 
 const [lifetimeMs, ...texts] = process.argv.slice(2);
 const addresses = texts.map((text) => {
@@ -13,7 +14,7 @@ const addresses = texts.map((text) => {
   return { address, prefixLength: Number(length) };
 });
 const network = new LinuxNetwork(new SpawnRunner());
-const gate = new KernelGate(network, () => 'eth0', Number(lifetimeMs));
+const gate = new KernelGate(network, new SpawnRunner(), () => 'eth0', Number(lifetimeMs));
 
 /** Each new opening time renews the addresses. The first renewals and the link's own events may cause a read. */
 async function renewQuietly(): Promise<void> {
@@ -36,6 +37,10 @@ function openBeforePause(forMs: number): void {
 
 const ORDERS: Readonly<Record<string, (ms: number) => unknown>> = {
   guard: () => gate.guard(addresses),
+  'guard-with-mac': () =>
+    gate.guard(
+      addresses.map((one) => (one.address.includes(':') ? one : { ...one, virtualMac: roleMacOf(one.address) })),
+    ),
   carry: () => gate.carry(addresses),
   open: (ms) => gate.open(addresses, ms),
   'open-before-pause': openBeforePause,

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { instant, ip, line, name } from './values.js';
 import { uplinkIp } from './address-providers.js';
+import { doubtfulAddresses } from './router-check.js';
 
 /** How directors send each other their VRRP adverts (RFC 9568). */
 export const ADVERT_TRANSPORTS = ['unicast', 'multicast'] as const;
@@ -44,6 +45,7 @@ export const failoverSection = z.object({
   transport: z.enum(ADVERT_TRANSPORTS),
   /** The holder checks that its router delivers packets for the virtual IPs. Agents before 0.3 ignore it. */
   checksRouter: z.boolean().optional(),
+  doubtfulAddresses,
   /** True in maintenance: the director hands over its addresses and accepts none. */
   isHeld: z.boolean(),
   /** An address in the network that carries the connection sync by default. Needs message version 3. */

@@ -66,3 +66,9 @@ export * from './uploads.js';
 export * from './wordpress.js';
 export * from './dns.js';
 export * from './network-settings.js';
+export {
+  type ObservedRouterCheck,
+  ROUTER_CHECKS_MAX,
+  routerCheckResult,
+  type RouterCheckResult,
+} from './router-check.js';

@@ -36,6 +36,7 @@ import { observedNetworkSettings } from './network-settings.js';
 import { observedRecovery } from './recovery.js';
 import { observedRouting } from './address-providers.js';
 import { observedOverlay } from './overlay.js';
+import { observedRouterCheck } from './router-check.js';
 
 /** Seconds after which an observation is stale and shown as unknown. */
 export const OBSERVATION_TTL_SECONDS = 10;
@@ -276,6 +277,8 @@ export const machineReport = z.object({
   mailServer: observedMailServer.optional(),
   /** The virtual IPs that the node shares with other directors. Sent only if its document has that section. */
   failover: observedFailover.optional(),
+  /** Covers virtual IPs and the addresses of roles. Since 0.4. */
+  routerCheck: observedRouterCheck.optional(),
   /** Sent only while the document has the section `addressProviders`. */
   routing: z.array(observedRouting).max(1024).optional(),
   /** `arbiter` and the next two fields are each sent only while the document has the section of the same name. */

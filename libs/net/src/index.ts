@@ -12,7 +12,15 @@ export {
 } from './network.js';
 export { findAheadOfOwn } from './address-order.js';
 export { announcementFrames } from './announcement.js';
-export { isVirtualMacDevice, virtualMacDevice, virtualMacOf, virtualMacSettings } from './virtual-mac.js';
+export {
+  isRoleMacDevice,
+  isVirtualMacDevice,
+  roleMacDevice,
+  roleMacOf,
+  virtualMacDevice,
+  virtualMacOf,
+  virtualMacSettings,
+} from './virtual-mac.js';
 export { deviceOfLabel } from './labels.js';
 export { holderIn, isReplyFrom, questionFrame, requestFrame } from './question.js';
 export { parseAddresses, parseDecapsulations, parseRoutes, parseRules } from './parse.js';

@@ -1,3 +1,5 @@
+import { createHash } from 'node:crypto';
+
 /** The MAC address of a virtual router for IPv4 (RFC 9568, 7.3). */
 export const virtualMacOf = (routerId: number): string => `00:00:5e:00:01:${routerId.toString(16).padStart(2, '0')}`;
 
@@ -6,6 +8,18 @@ export const virtualMacDevice = (routerId: number, portIndex: number): string =>
   `dvmac${routerId}-${portIndex.toString(36)}`;
 
 export const isVirtualMacDevice = (device: string): boolean => /^dvmac\d+-[0-9a-z]+$/.test(device);
+
+/** A locally administered MAC that contains a role's IPv4 address, and is therefore unique in its network. */
+export const roleMacOf = (address: string): string =>
+  ['02', 'd4', ...address.split('.').map((octet) => Number(octet).toString(16).padStart(2, '0'))].join(':');
+
+/** No VRRP router has the ID 0. */
+const ROLE_DEVICE_PREFIX = 'dvmac0-';
+
+export const roleMacDevice = (mac: string, portIndex: number): string =>
+  ROLE_DEVICE_PREFIX + createHash('sha256').update(`${mac} ${portIndex}`).digest('hex').slice(0, 8);
+
+export const isRoleMacDevice = (device: string): boolean => device.startsWith(ROLE_DEVICE_PREFIX);
 
 /** The sysctls that a device with a virtual MAC needs before it comes up. */
 export const virtualMacSettings = (device: string): Record<string, string> => ({

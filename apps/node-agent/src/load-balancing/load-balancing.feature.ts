@@ -15,7 +15,10 @@ import { StatisticsCollector } from './statistics/statistics-collector.js';
 const COUNTS_FRESH_MS = 1100;
 
 /** The director, the failover of its virtual IPs, its statistics, and the load that this node reports. */
-export function loadBalancingFeature(context: FeatureContext, network: { readonly isSettled: () => boolean }) {
+export function loadBalancingFeature(
+  context: FeatureContext,
+  network: { readonly isSettled: () => boolean; readonly roleAddresses: () => readonly string[] },
+) {
   const { config, directory, documents, outbox, clock, log } = context;
   const director = composeDirector({
     ...context,
@@ -26,6 +29,7 @@ export function loadBalancingFeature(context: FeatureContext, network: { readonl
   const failover = composeFailover({
     ...context,
     folder: directory,
+    roleAddresses: network.roleAddresses,
     onMove: context.wakeReconciler,
     onChange: context.wakeReporter,
   });
@@ -40,7 +44,7 @@ export function loadBalancingFeature(context: FeatureContext, network: { readonl
   const load = systemLoad(config.queueFile, clock);
   let measuredCounts: IpvsStatistics | null = null;
   return {
-    load: () => Promise.all([director.load(), failover.part.load()]),
+    load: () => Promise.all([director.load(), failover.part.load(), failover.routerCheck.load()]),
     start: {
       duringApply: () => director.start(),
       afterApply: () => {
@@ -81,7 +85,8 @@ export function loadBalancingFeature(context: FeatureContext, network: { readonl
         ipvs: isDirector ? await orFault('IPVS', capabilities.report(), null) : null,
       };
     },
-    report: ({ document, acceptsNewFields }): Pick<MachineReport, 'virtualServices' | 'failover'> => {
+    report: ({ document, acceptsNewFields }): Pick<MachineReport, 'virtualServices' | 'failover' | 'routerCheck'> => {
+      const routerCheck = acceptsNewFields ? failover.routerCheck.report() : undefined;
       const shared = failover.watch.report();
       return {
         virtualServices: observedServices({
@@ -93,6 +98,7 @@ export function loadBalancingFeature(context: FeatureContext, network: { readonl
           drain: (serviceId, serverId) => director.drain(serviceId, serverId),
         }),
         ...(shared === undefined ? {} : { failover: shared }),
+        ...(routerCheck === undefined ? {} : { routerCheck }),
       };
     },
     managesAddress: (_device, address) => failover.watch.isShared(address),

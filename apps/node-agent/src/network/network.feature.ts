@@ -77,7 +77,7 @@ export function networkFeature(
       acceptsNewFields ? { networkSettings: networkChanges.report() } : {},
     failures: () => [...addressWatch.failures(), ...networkChanges.failures()],
     managesAddress: (at, address) => networkPart.isManaged(at, address),
-    exports: { isSettled: () => networkPart.isSettled() },
+    exports: { isSettled: () => networkPart.isSettled(), roleAddresses },
   } satisfies Feature;
 }
 

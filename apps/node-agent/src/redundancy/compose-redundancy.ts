@@ -118,7 +118,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     clock,
     log,
   });
-  const gate = new KernelGate(host.network, context.device);
+  const gate = new KernelGate(host.network, host.commands, context.device);
   const baseAddresses = (): OwnAddress[] =>
     context.ownAddresses().filter(({ device, address }) => device !== 'lo' && !gate.isGuarded(address));
   const ways = heartbeatWays(context);

@@ -3,6 +3,7 @@ import { identityHealth } from '../health-check.js';
 import { id, instant, ip, line, name, port } from '../values.js';
 import { LONE_GROUNDS } from './arbiter.js';
 import { uplinkIp } from '../address-providers.js';
+import { doubtfulAddresses } from '../router-check.js';
 
 /**
  * The roles that only one node may hold at a time: the manager with its database, the identity of a protected server,
@@ -31,6 +32,12 @@ export const roleCandidate = z.object({
   isInMaintenance: z.boolean().optional(),
 });
 
+/** The MAC with which an IPv4 address answers on every holder. Needs message version 4 on all candidates. */
+const virtualMac = z
+  .string()
+  .regex(/^[\da-f]{2}(:[\da-f]{2}){5}$/)
+  .optional();
+
 export const writerRole = z.object({
   id,
   name,
@@ -38,7 +45,7 @@ export const writerRole = z.object({
   /** In order of preference. The first candidate is the only `regular`. */
   candidates: z.array(roleCandidate).min(1).max(64),
   /** These addresses answer only on the holder, where the gate is open. */
-  addresses: z.array(z.object({ address: ip, prefixLength: z.int().min(1).max(128), uplinkIp })).max(64),
+  addresses: z.array(z.object({ address: ip, prefixLength: z.int().min(1).max(128), uplinkIp, virtualMac })).max(64),
   /** Services from the node's own catalogue that run on the holder. */
   services: z.array(name).max(64),
   /** Sent only to the role's candidates, and only from message version 3 on. */
@@ -72,6 +79,9 @@ export const writerRolesSection = z.object({
   disabledUntil: instant.nullable(),
   /** Whether holders may keep their roles without the arbiter. Set only if no agent would ignore their reservations. */
   hasFailsafe: z.boolean().optional(),
+  /** The holder checks that its router delivers packets for a role's addresses. Agents before 0.4 ignore it. */
+  checksRouter: z.boolean().optional(),
+  doubtfulAddresses,
 });
 
 /** Where a holder that cannot reach the arbiter asks another candidate's agent to confirm its terms. */

@@ -18,6 +18,13 @@ export interface GateDevice {
   readonly mac: string;
 }
 
+/** The virtual MAC of an IPv4 address, and the device on which that address goes. */
+export interface PlacedMac {
+  readonly address: string;
+  readonly mac: string;
+  readonly port: string;
+}
+
 const versionOf = (address: string): number => (address.includes(':') ? 6 : 4);
 
 /** An address field of a packet, and its IP version. */
@@ -109,8 +116,38 @@ const announcementLines = ({ name, mac }: GateDevice, index: number): string[] =
     ...dropIfShut(IPV6_SOURCE, `ether saddr ${mac} icmpv6 type nd-neighbor-advert`),
   ]);
 
+/**
+ * Translates between a port's MAC and the virtual MACs. Only a frame that has passed the gate gets a virtual MAC as its
+ * source, so a deposed holder cannot draw that MAC back to its switch port.
+ */
+function virtualMacLines({ name, mac: portMac }: GateDevice, index: number, macs: readonly PlacedMac[]): string[] {
+  const own = macs.filter(({ port }) => port === name);
+  if (own.length === 0) return [];
+  const incoming = own.flatMap(({ address, mac }) => [
+    ...['ip daddr', 'arp daddr ip'].map(
+      (field) =>
+        `ether daddr ${mac} ${field} ${address} ${field} @open4 ether daddr set ${portMac} meta pkttype set host`,
+    ),
+    // A switch that has forgotten the MAC sends its frames to the standbys too, which must not route them.
+    `ether daddr ${mac} drop`,
+  ]);
+  const outgoing = own.flatMap(({ address, mac }) => [
+    `ether saddr ${portMac} arp saddr ip ${address} arp saddr ether set ${mac} ether saddr set ${mac}`,
+    // A standby may route the holder's packets.
+    `ether saddr ${portMac} ip saddr ${address} ip saddr @open4 ether saddr set ${mac}`,
+  ]);
+  return [
+    ...chainLines(NETDEV, `mac_in${index}`, `ingress device "${name}" priority 0`, incoming),
+    ...chainLines(NETDEV, `mac_out${index}`, `egress device "${name}" priority 1`, outgoing),
+  ];
+}
+
 /** Recreates the tables with every gate closed. This also replaces the single `netdev` table of release 0.2. */
-export function tableLines(addresses: readonly string[], devices: readonly GateDevice[]): string[] {
+export function tableLines(
+  addresses: readonly string[],
+  devices: readonly GateDevice[],
+  macs: readonly PlacedMac[],
+): string[] {
   return [
     ...REMOVE_TABLES,
     ...TABLES.flatMap((table) => [
@@ -125,6 +162,7 @@ export function tableLines(addresses: readonly string[], devices: readonly GateD
     ...OWN_TRAFFIC,
     ...natLines(devices),
     ...devices.flatMap(announcementLines),
+    ...devices.flatMap((device, index) => virtualMacLines(device, index, macs)),
   ];
 }
 

@@ -126,6 +126,43 @@ describe.skipIf(!(await canMakeNamespaces()))(KernelGate.name, { timeout: 60_000
     await expect.poll(answering, PATIENCE).toEqual(ALIASES);
   });
 
+  describe('with a virtual MAC', () => {
+    const [ADDRESS, MAC] = ['10.97.0.50', '02:d4:0a:61:00:32'];
+    const askForMacs = async (address: string): Promise<string[]> => {
+      const replies = await within(beside, 'arping', '-b', '-c', '1', '-w', '1', '-I', 'eth0', address).catch(() => '');
+      return replies.toLowerCase().match(/(?<=\[)[\da-f:]{17}/g) ?? [];
+    };
+    beforeEach(() => keeper.tell('guard-with-mac', OPEN));
+    afterEach(() => ip('-n', beside, 'neigh', 'flush', 'nud', 'permanent'));
+
+    it('answers with that MAC only for the role, and with the port’s again once it is turned off', async () => {
+      const portMac = (await within(here, 'cat', '/sys/class/net/eth0/address')).trim();
+      expect([await askForMacs(ADDRESS), await askForMacs('10.97.0.2')]).toEqual([[MAC], [portMac]]);
+      await ip('-n', beside, 'neigh', 'replace', ADDRESS, 'lladdr', MAC, 'dev', 'eth0');
+      await ip('-n', here, 'neigh', 'flush', 'all');
+      expect(await answering()).toEqual(ALIASES);
+      await keeper.tell('guard');
+      expect(await askForMacs(ADDRESS)).toEqual([portMac]);
+      expect(await within(here, 'ip', 'link')).not.toContain('dvmac');
+    });
+
+    it.each(['open 50', 'open-before-pause 300000'])('sends no frame from that MAC after "%s"', async (order) => {
+      const rule = `type filter hook ingress device eth0 priority 0; ether saddr ${MAC} counter`;
+      const countFrames = async (): Promise<number> => {
+        await within(beside, 'nft', `table netdev probe { chain in { ${rule}; }; }`);
+        await Promise.all([answering(), askForMacs(ADDRESS), askForMacs('10.97.0.2'), keeper.tell('insist')]);
+        const listing = await within(beside, 'nft', 'list table netdev probe');
+        await within(beside, 'nft', 'delete table netdev probe');
+        return Number(/packets (\d+)/.exec(listing)?.[1]);
+      };
+      await ip('-n', beside, 'neigh', 'replace', ADDRESS, 'lladdr', MAC, 'dev', 'eth0');
+      expect(await countFrames()).toBeGreaterThan(0);
+      await keeper.tell(order);
+      await sleep(100);
+      expect(await countFrames()).toBe(0);
+    });
+  });
+
   it.each([0, 0.5, -5])('treats %d ms as closed, not as open forever', async (ms) => {
     await keeper.tell(OPEN, `open ${ms}`);
     expect(await answering()).toEqual([]);

@@ -1,17 +1,21 @@
 import { canonicalAddress } from '#libs/domain';
+import { isRoleMacDevice } from '#libs/net';
 import type { Gate, RoleAddress } from '#libs/redundancy';
+import type { CommandRunner } from '../command/command-runner.js';
 import { CarriedAddresses, type CarriedAddressesOptions } from './carried-addresses.js';
 import {
   deadlineLines,
   type GateDevice,
   LIST_TABLES,
   openLines,
+  type PlacedMac,
   REMOVE_TABLES,
   shutLines,
   tableLines,
   withoutDeadline,
 } from './gate-rules.js';
 import { type Nftables, openNftables } from './nftables.js';
+import { VirtualMacDevices } from './virtual-mac-devices.js';
 
 /**
  * If writing the rules takes longer than this, the gates would stay open too long, so their timeouts are written again.
@@ -37,6 +41,10 @@ export class KernelGate implements Gate {
   private carried: readonly RoleAddress[] | null = null;
   private readonly addresses: CarriedAddresses;
   private devices: readonly GateDevice[] = [];
+  private readonly macDevices: VirtualMacDevices;
+  /** The argument of the last call of `guard`. Until the first, the devices of a previous agent process are kept. */
+  private configured: readonly RoleAddress[] | null = null;
+  private macs: readonly PlacedMac[] = [];
   private readonly openUntilMs = new Map<string, number>();
   private written = { aim: '', listing: '' };
   private last: Promise<unknown> = Promise.resolve();
@@ -44,9 +52,11 @@ export class KernelGate implements Gate {
   /** `device` returns the interface to prefer if several are in the network of an address. */
   constructor(
     private readonly network: CarriedAddressesOptions['network'],
+    commands: CommandRunner,
     device: () => string,
     lifetimeMs = ADDRESS_LIFETIME_MS,
   ) {
+    this.macDevices = new VirtualMacDevices(network, commands, device);
     this.addresses = new CarriedAddresses({
       network,
       device,
@@ -68,6 +78,11 @@ export class KernelGate implements Gate {
     return this.guarded.size > 0 && this.guarded.has(canonicalAddress(address));
   }
 
+  /** Why an address lacks its virtual MAC, or null. */
+  virtualMacFault(): string | null {
+    return this.macDevices.fault;
+  }
+
   opened(): string[] {
     return [...this.guarded].filter((address) => this.remainingMs(address) > 0);
   }
@@ -81,6 +96,7 @@ export class KernelGate implements Gate {
       for (const address of this.guarded) if (!wanted.has(address)) this.openUntilMs.delete(address);
       if (wanted.size === 0) this.nft(REMOVE_TABLES);
       this.guarded = wanted;
+      this.configured = addresses;
       await this.keepTable();
     });
   }
@@ -131,19 +147,25 @@ export class KernelGate implements Gate {
   }
 
   private async keepTable(): Promise<void> {
+    const hadMacs = this.macs.length > 0;
+    if (this.configured !== null) this.macs = await this.macDevices.reconcile(this.configured);
     if (this.guarded.size === 0) return;
     const { links } = await this.network.observe([]);
     // Skip devices with a quotation mark in their name, because the nft syntax cannot express it.
     this.devices = links.flatMap(({ name, mac }) =>
-      mac === null || name === 'lo' || name.includes('"') ? [] : [{ name, mac }],
+      mac === null || name === 'lo' || isRoleMacDevice(name) || name.includes('"') ? [] : [{ name, mac }],
     );
-    if (this.written.aim !== this.aim() || this.written.listing !== this.listing()) this.writeTable();
+    if (this.written.aim !== this.aim() || this.written.listing !== this.listing()) {
+      this.writeTable();
+      // While the rules were missing or different, a neighbour may have learned another MAC.
+      if (hadMacs || this.macs.length > 0) await this.addresses.announce(this.opened()).catch(() => undefined);
+    }
   }
 
   private writeTable(): void {
     const [addresses, opened] = [[...this.guarded], this.opened()];
     const times = opened.flatMap((address) => openLines(address, this.remainingMs(address)));
-    this.nft([...tableLines(addresses, this.devices), ...times, ...deadlineLines(this.deadlineMs())]);
+    this.nft([...tableLines(addresses, this.devices, this.macs), ...times, ...deadlineLines(this.deadlineMs())]);
     // Adding and removing hooks is slow, so the timeouts written above are already stale.
     this.writeTimes(opened);
     this.written = { aim: this.aim(), listing: this.listTables() };
@@ -173,7 +195,7 @@ export class KernelGate implements Gate {
   }
 
   private aim(): string {
-    return JSON.stringify([[...this.guarded], this.devices]);
+    return JSON.stringify([[...this.guarded], this.devices, this.macs]);
   }
 
   /** Returns null if the table no longer exists. */

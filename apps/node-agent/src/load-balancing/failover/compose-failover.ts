@@ -20,6 +20,7 @@ import { FailoverWatch } from './failover-watch.js';
 import { PartitionCheck } from './partition-check.js';
 import { ReceiveCheck } from './receive-check.js';
 import { RouterCheck } from './router-check.js';
+import { type HeldAddress, RouterProbe } from './router-probe.js';
 import { LifeSigns } from './life-signs.js';
 import { addressesOf } from './shared-addresses.js';
 import { SwitchLog } from './switch-log.js';
@@ -33,6 +34,8 @@ export interface FailoverContext {
   /** The network device on the cluster's segment. */
   readonly device: () => string;
   readonly ownAddresses: () => readonly OwnAddress[];
+  /** The addresses of the writer roles that this node serves. */
+  readonly roleAddresses?: () => readonly string[];
   readonly clock: Clock;
   readonly log: Log;
   readonly random: () => number;
@@ -47,6 +50,7 @@ export interface FailoverContext {
 export interface Failover {
   readonly part: FailoverPart;
   readonly watch: FailoverWatch;
+  readonly routerCheck: RouterCheck;
 }
 
 const PROGRAM = '/usr/sbin/keepalived';
@@ -85,12 +89,13 @@ export function composeFailover(context: FailoverContext): Failover {
   const receiveCheck = new ReceiveCheck({ network: host.network, ownAddresses });
   const ping = (address: string): Promise<boolean> => answersPing(context.dialer, address);
   const { table, channel } = composeConnections(context, part);
+  const routerCheck = composeRouterCheck(context, part);
   const watch = new FailoverWatch({
     part,
     signs,
     receiveCheck,
     partitionCheck: new PartitionCheck({ part, network: host.network, ping, ownAddresses, clock, log }),
-    routerCheck: new RouterCheck({ part, network: host.network, commands: host.commands, clock }),
+    routerCheck,
     adverts,
     table,
     channel,
@@ -104,7 +109,30 @@ export function composeFailover(context: FailoverContext): Failover {
     isElsewhere: (held) => part.isHeldElsewhere(held),
     document: () => documents.current(),
   });
-  return { part, watch };
+  return { part, routerCheck, watch };
+}
+
+function composeRouterCheck(context: FailoverContext, part: FailoverPart): RouterCheck {
+  const { host, folder, documents, ownAddresses, roleAddresses, clock, onChange } = context;
+  const held = (): HeldAddress[] => {
+    const [section, open] = [documents.current()?.sections?.failover, roleAddresses?.() ?? []];
+    const ofRoles = ownAddresses().filter(
+      ({ device, address }) => device !== 'lo' && open.includes(canonicalAddress(address)),
+    );
+    return [...(section === undefined ? [] : part.carried(section)), ...ofRoles].map((one) => ({
+      address: canonicalAddress(one.address),
+      port: part.portOf(one),
+    }));
+  };
+  const probe = new RouterProbe(host.network, host.commands);
+  return new RouterCheck({
+    sections: () => documents.current()?.sections,
+    held,
+    probe,
+    directory: folder,
+    clock,
+    onChange,
+  });
 }
 
 function composeConnections(

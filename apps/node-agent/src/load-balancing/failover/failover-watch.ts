@@ -24,7 +24,7 @@ export interface FailoverWatchOptions {
   readonly signs: LifeSigns;
   readonly receiveCheck: Pick<ReceiveCheck, 'isDeaf' | 'wasLeftAlone' | 'listen'>;
   readonly partitionCheck: Pick<PartitionCheck, 'run' | 'state'>;
-  readonly routerCheck: Pick<RouterCheck, 'runIfDue' | 'report'>;
+  readonly routerCheck: Pick<RouterCheck, 'runIfDue' | 'reportUndelivered'>;
   readonly adverts: Pick<Adverts, 'report' | 'close'>;
   readonly switches: Pick<SwitchLog, 'poll' | 'report'>;
   readonly channel: Pick<PeerChannel, 'configure'>;
@@ -106,7 +106,7 @@ export class FailoverWatch {
       this.pollLoop,
       probeLoop('probing of the network segment', () => this.listen()),
       probeLoop('check for a network partition', () => options.partitionCheck.run(options.document())),
-      probeLoop('check of the router', () => options.routerCheck.runIfDue(this.section())),
+      probeLoop('check of the router', () => options.routerCheck.runIfDue()),
     ];
   }
 
@@ -135,7 +135,7 @@ export class FailoverWatch {
       isInSync: catchUp.isInSync(),
       adverts: adverts.report(),
       switches: switches.report(),
-      ...this.options.routerCheck.report(),
+      ...this.options.routerCheck.reportUndelivered(),
     };
   }
 

@@ -1,80 +1,171 @@
-import type { FailoverSection, ObservedFailover } from '#libs/contracts';
+import { z } from 'zod';
+import {
+  type DocumentSections,
+  type ObservedFailover,
+  type ObservedRouterCheck,
+  ROUTER_CHECKS_MAX,
+  routerCheckResult,
+} from '#libs/contracts';
 import { ADDRESS_FAMILIES, canonicalAddress, familyOf } from '#libs/domain';
-import type { CommandRunner, NetworkPort } from '#libs/host';
-import type { OwnAddress } from '../../machine/machine-facts.js';
 import type { Clock } from '../../shared/clock.js';
-import { ELSEWHERE } from './cluster-hosts.js';
-import type { FailoverPart } from './failover.part.js';
-import { addressesOf } from './shared-addresses.js';
-
-type Undelivered = NonNullable<ObservedFailover['undelivered']>;
+import type { StateDirectory } from '../../shared/state-directory.js';
+import type { HeldAddress, RouterAnswer, RouterProbe } from './router-probe.js';
 
 export interface RouterCheckOptions {
-  readonly part: Pick<FailoverPart, 'carried' | 'portOf'>;
-  readonly network: Pick<NetworkPort, 'routeTo'>;
-  readonly commands: CommandRunner;
+  readonly sections: () => Pick<DocumentSections, 'failover' | 'writerRoles'> | undefined;
+  /** Returns the virtual IPs and the addresses of roles that answer on this node, in canonical form. */
+  readonly held: () => readonly HeldAddress[];
+  readonly probe: Pick<RouterProbe, 'probeFirst'>;
+  readonly directory: Pick<StateDirectory, 'read' | 'write'>;
   readonly clock: Clock;
+  readonly onChange: () => void;
 }
 
+const FILE = 'router-checks.json';
 const INTERVAL_MS = 30_000;
 const RETRY_MS = 5000;
-const PING_SECONDS = '3';
+const PARALLEL_PROBES = 16;
+/** `isLasting` is false for a result that says nothing about the next move, and so ends when the address leaves. */
+const storedResult = routerCheckResult.extend({ isLasting: z.boolean() });
+type StoredResult = z.infer<typeof storedResult>;
+
+/** Addresses of which one check stands for all. */
+interface Sample {
+  readonly addresses: readonly string[];
+  readonly isRouted: boolean;
+}
+
+function listSamples({ failover, writerRoles }: Pick<DocumentSections, 'failover' | 'writerRoles'> = {}): Sample[] {
+  const doubtful = new Set([failover, writerRoles].flatMap((section) => section?.doubtfulAddresses ?? []));
+  const owners = [
+    ...(failover?.checksRouter === true ? failover.groups : []),
+    ...(writerRoles?.checksRouter === true ? writerRoles.roles : []),
+  ];
+  const samples = owners.flatMap(({ addresses }): Sample[] => {
+    const select = (isRouted: boolean): string[] =>
+      addresses.flatMap(({ address, uplinkIp }) =>
+        (uplinkIp !== undefined) === isRouted ? canonicalAddress(address) : [],
+      );
+    const usual = select(false).filter((address) => !doubtful.has(address));
+    return [
+      ...ADDRESS_FAMILIES.map((family) => ({
+        addresses: usual.filter((one) => familyOf(one) === family),
+        isRouted: false,
+      })),
+      ...select(true).map((address) => ({ addresses: [address], isRouted: true })),
+    ];
+  });
+  return [...samples, ...[...doubtful].map((address) => ({ addresses: [address], isRouted: false }))];
+}
 
 /**
- * Checks a failover from the router's side. The reply to a ping from a virtual IP goes to the MAC that the router has
- * cached, like the packets of clients. One address of each group and family stands for the others.
+ * Checks a failover of virtual IPs or of a writer role from the router's side. The results outlast the next move and a
+ * restart, because only the results of two nodes together show whether the router follows an address.
  */
 export class RouterCheck {
-  private undelivered: Undelivered = [];
-  private checkedAddresses = '';
+  private results = new Map<string, StoredResult>();
+  private savedText = '[]';
+  private checkedText = '[]';
   private dueMs = 0;
 
   constructor(private readonly options: RouterCheckOptions) {}
 
-  report(): Pick<ObservedFailover, 'undelivered'> {
-    return this.undelivered.length === 0 ? {} : { undelivered: this.undelivered };
-  }
-
-  async runIfDue(section: FailoverSection | undefined): Promise<void> {
-    const { part, clock } = this.options;
-    if (section?.checksRouter !== true) {
-      this.undelivered = [];
-      return;
+  async load(): Promise<void> {
+    this.savedText = (await this.options.directory.read(FILE)) ?? '[]';
+    try {
+      const stored = z.array(storedResult).parse(JSON.parse(this.savedText));
+      this.results = new Map(stored.map((result) => [result.address, result]));
+    } catch {
+      // Without the damaged results, an address only counts as unproven until it has moved again.
     }
-    const carried = part.carried(section);
-    const addresses = JSON.stringify(carried);
-    if (addresses === this.checkedAddresses && clock.monotonicMs() < this.dueMs) return;
-    [this.checkedAddresses, this.dueMs] = [addresses, clock.monotonicMs() + INTERVAL_MS];
-    const found = await Promise.all(
-      section.groups.flatMap((group) => {
-        const own = addressesOf([group]);
-        const held = carried.filter(({ address }) => own.has(canonicalAddress(address)));
-        return ADDRESS_FAMILIES.map((family) =>
-          this.checkFirst(held.filter(({ address }) => familyOf(address) === family)),
+  }
+
+  report(): ObservedRouterCheck | undefined {
+    const isPending = JSON.stringify(this.listTargets()) !== this.checkedText;
+    const results = [...this.results.values()]
+      .slice(0, ROUTER_CHECKS_MAX)
+      .map(({ isLasting: _isLasting, ...result }) => result);
+    return isPending || results.length > 0 ? { isPending, results } : undefined;
+  }
+
+  /** The form that a manager before 0.4 reads. */
+  reportUndelivered(): Pick<ObservedFailover, 'undelivered'> {
+    const undelivered = [...this.results.values()]
+      .filter(({ isHeld, isDelivered }) => isHeld && !isDelivered)
+      .map(({ address, router }) => ({ address, router }));
+    return undelivered.length === 0 ? {} : { undelivered: undelivered.slice(0, 1) };
+  }
+
+  async runIfDue(): Promise<void> {
+    const { clock, probe, onChange } = this.options;
+    const targets = this.listTargets();
+    const text = JSON.stringify(targets);
+    this.retireResults(targets.flat());
+    if (text !== this.checkedText || clock.monotonicMs() >= this.dueMs) {
+      const answers: (RouterAnswer | null)[] = [];
+      for (let at = 0; at < targets.length; at += PARALLEL_PROBES)
+        answers.push(
+          ...(await Promise.all(targets.slice(at, at + PARALLEL_PROBES).map((held) => probe.probeFirst(held)))),
         );
-      }),
+      // An address that moved away during the check gets no reply either.
+      if (JSON.stringify(this.listTargets()) !== text) return;
+      this.record(
+        targets.flat(),
+        answers.filter((answer) => answer !== null),
+      );
+      const hasFailed = answers.some((answer) => answer?.isDelivered === false);
+      const wasPending = text !== this.checkedText;
+      [this.checkedText, this.dueMs] = [text, clock.monotonicMs() + (hasFailed ? RETRY_MS : INTERVAL_MS)];
+      if (wasPending) onChange();
+    }
+    await this.save();
+  }
+
+  /** Lists the held addresses of each sample. */
+  private listTargets(): HeldAddress[][] {
+    const samples = listSamples(this.options.sections());
+    if (samples.length === 0) return [];
+    const held = new Map(this.options.held().map((one) => [one.address, one]));
+    return samples
+      .map(({ addresses }) => addresses.flatMap((address) => held.get(address) ?? []))
+      .filter(({ length }) => length > 0);
+  }
+
+  private retireResults(held: readonly HeldAddress[]): void {
+    if (this.results.size === 0) return;
+    const checked = new Set(listSamples(this.options.sections()).flatMap(({ addresses }) => addresses));
+    const present = new Set(held.map(({ address }) => address));
+    for (const [address, result] of this.results) {
+      if (present.has(address)) continue;
+      if (checked.has(address) && result.isLasting) result.isHeld = false;
+      else this.results.delete(address);
+    }
+  }
+
+  private record(held: readonly HeldAddress[], answers: readonly RouterAnswer[]): void {
+    const routed = listSamples(this.options.sections()).flatMap(({ addresses, isRouted }) =>
+      isRouted ? addresses : [],
     );
-    // An address that moved away during the check gets no reply either.
-    this.undelivered = JSON.stringify(part.carried(section)) === addresses ? found.flat() : [];
-    if (this.undelivered.length > 0) this.dueMs = clock.monotonicMs() + RETRY_MS;
+    const earlier = new Map(this.results);
+    // A failure that can no longer be checked must not raise its alarm for ever.
+    for (const { address } of held) if (earlier.get(address)?.isDelivered === false) this.results.delete(address);
+    for (const { isContested, ...answer } of answers) {
+      const [before, isRouted] = [earlier.get(answer.address), routed.includes(answer.address)];
+      const hasFollowedMove = !isRouted && (before?.isHeld === true ? before.hasFollowedMove : answer.isDelivered);
+      this.results.set(answer.address, {
+        ...answer,
+        isHeld: true,
+        hasFollowedMove,
+        isLasting: !isContested && !isRouted,
+      });
+    }
   }
 
-  /** Checks the first address on the router's network. A router that answers no ping at all proves nothing. */
-  private async checkFirst(held: readonly OwnAddress[]): Promise<Undelivered> {
-    const { network, part } = this.options;
-    const route = held[0] === undefined ? null : await network.routeTo(ELSEWHERE[familyOf(held[0].address)]);
-    const router = route?.via ?? null;
-    if (route === null || router === null) return [];
-    const address = held.find((one) => part.portOf(one) === route.device)?.address;
-    if (address === undefined) return [];
-    const target = /^fe80:/i.test(router) ? `${router}%${route.device}` : router;
-    if ((await this.ping('-I', address, target)) || !(await this.ping(target))) return [];
-    // The router may have been down during the first ping.
-    return (await this.ping('-I', address, target)) ? [] : [{ address, router }];
-  }
-
-  private async ping(...more: string[]): Promise<boolean> {
-    const args = ['-n', '-c', '1', '-w', PING_SECONDS, ...more];
-    return (await this.options.commands.run({ program: 'ping', args, expectedExitCodes: [0, 1, 2] })).exitCode === 0;
+  private async save(): Promise<void> {
+    const text = JSON.stringify([...this.results.values()]);
+    if (text === this.savedText) return;
+    this.savedText = text;
+    this.options.onChange();
+    await this.options.directory.write(FILE, text);
   }
 }

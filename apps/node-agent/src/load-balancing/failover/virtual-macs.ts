@@ -1,7 +1,15 @@
 import type { FailoverSection } from '#libs/contracts';
 import { familyOf } from '#libs/domain';
 import { type CommandRunner, deviceIndexOf, type NetworkPort } from '#libs/host';
-import { isTunnelDevice, isVirtualMacDevice, virtualMacDevice, virtualMacOf, virtualMacSettings } from '#libs/net';
+import {
+  isRoleMacDevice,
+  isTunnelDevice,
+  isVirtualMacDevice,
+  OVERLAY_DEVICE,
+  virtualMacDevice,
+  virtualMacOf,
+  virtualMacSettings,
+} from '#libs/net';
 import type { DeviceOf } from './keepalived-text.js';
 
 /** Maps virtual IPs to the devices that have their virtual MACs. */
@@ -25,8 +33,11 @@ export class VirtualMacs {
     const places = new Map<string, string>();
     for (const { routerId, addresses } of groups.filter(({ usesVirtualMac }) => usesVirtualMac === true)) {
       const devices = new Map<string, string>();
-      for (const { address } of addresses.filter((one) => familyOf(one.address) === 'ipv4')) {
+      for (const { address } of addresses.filter(
+        (one) => familyOf(one.address) === 'ipv4' && one.uplinkIp === undefined,
+      )) {
         const port = portOf(address);
+        if (port === OVERLAY_DEVICE) continue;
         const device = devices.get(port) ?? (await this.provideDevice(routerId, port, steps));
         devices.set(port, device);
         places.set(address, device);
@@ -41,7 +52,8 @@ export class VirtualMacs {
     const { links, addresses } = await this.network.observe([]);
     const used = new Set(places.values());
     for (const { name } of links) {
-      if (isVirtualMacDevice(name) && !used.has(name)) await this.runIp(['link', 'del', name], steps);
+      if (isVirtualMacDevice(name) && !isRoleMacDevice(name) && !used.has(name))
+        await this.runIp(['link', 'del', name], steps);
     }
     for (const { device, address } of addresses) {
       if (!places.has(address) || device === 'lo' || isTunnelDevice(device) || isVirtualMacDevice(device)) continue;

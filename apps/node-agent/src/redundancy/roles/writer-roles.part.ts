@@ -143,6 +143,8 @@ export class WriterRolesPart implements MachinePart {
       );
       this.watch(document);
       await this.repair();
+      const message = this.options.gate.virtualMacFault();
+      if (message !== null) failures.push({ subject: 'virtual MAC', message });
     }
     await this.record(addresses).catch((error: unknown) => {
       failures.push({ subject: FILE, message: messageOf(error), concerns: [] });
