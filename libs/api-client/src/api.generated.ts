@@ -10356,9 +10356,11 @@ export interface components {
             /** @description The director that takes the virtual IPs back whenever it can (failback). If null, the current holder keeps them. */
             preferredDirectorId: string | null;
             directors: components["schemas"]["FailoverDirectorView"][];
-            /** @description Why no director would take over; null if one would. */
+            /** @description Why clients may not follow the addresses to another node, and what to do. It does not prevent a handover or a drill. */
+            addressFault?: string;
+            /** @description Why the virtual IPs are not protected; null if they are. */
             reason: string | null;
-            /** @description Whether another director would take over if the current one died now. */
+            /** @description Whether another director would take over if the current one died now, and the clients would follow. */
             isProtected: boolean;
         };
         FailoverView: {
@@ -10391,6 +10393,12 @@ export interface components {
             drill: components["schemas"]["DrillSchedule"] | null;
             /** @description Absent while the tie-breaker is off. */
             tieBreaker?: components["schemas"]["TieBreakerSpec"];
+            /** @description The addresses that count as movable without a proof by the router check. */
+            movableAddresses?: string[];
+            /** @description Whether the IPv4 addresses of roles move with a MAC address. Off if absent. */
+            usesVirtualMac?: boolean;
+            /** @description Whether holders check that their router follows a failover. Off if absent. */
+            checksRouter?: boolean;
         };
         TakeoverTimeView: {
             /** @description A holder loses its roles after this long without contact: the outage tolerance minus two seconds. */
@@ -10558,6 +10566,15 @@ export interface components {
             drill?: components["schemas"]["DrillSchedule"] | null;
             /** @description Null turns the tie-breaker off. */
             tieBreaker?: components["schemas"]["TieBreakerSpec"] | null;
+            /**
+             * @description Virtual IPs and addresses of roles that you have seen move, where the router check cannot prove it. They count as
+             *     protected even outside their nodes' network, or on a routed one. The list replaces the present one.
+             */
+            movableAddresses?: string[];
+            /** @description Whether each IPv4 address of a writer role moves with a MAC address of its own. */
+            usesVirtualMac?: boolean;
+            /** @description Whether the holder of a writer role checks that its router delivers the role's packets. */
+            checksRouter?: boolean;
         };
         PatchRedundancy: {
             spec: components["schemas"]["RedundancySpecPatch"];
@@ -10725,6 +10742,8 @@ export interface components {
             since: string | null;
             /** @description Increases with each new holder; 0 if no holder is known. */
             epoch: number;
+            /** @description Why clients may not follow the addresses to another node, and what to do. It does not prevent a handover or a drill. */
+            addressFault?: string;
             /** @description All reasons why the role is not protected. */
             unprotectedReasons: string[];
             /** @description The nodes that may hold the role, in order of preference. */
@@ -12541,7 +12560,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-damage" | "backup-overdue" | "backup-unverified" | "backup-warning" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "node-state" | "bond-degraded" | "overlay-link" | "router-check" | "address-provider" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "site-php-version" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AlarmCode: "backup-damage" | "backup-overdue" | "backup-unverified" | "backup-warning" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "node-state" | "bond-degraded" | "overlay-link" | "router-check" | "address-immovable" | "address-provider" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "site-php-version" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];

@@ -49,9 +49,22 @@ describe('automatic failover in the settings', () => {
     const row = (name: string) => page.getByRole('row', { name: new RegExp(name) });
     await row('director-1').getByText('active', { exact: true }).waitFor();
     await row('director-2').getByText('ready', { exact: true }).waitFor();
+    await page.getByText('it is in no network of director-1').waitFor();
     await expectFit(page, 'failover');
     await row('director-1').getByRole('button', { name: 'Hand over' }).click();
     await row('director-2').getByText('active', { exact: true }).waitFor();
+  });
+
+  it('lets an admin declare an address outside the subnet movable', async () => {
+    await page.goto('/panel/redundancy/takeover');
+    await page.getByText('it is in no network of director-1').first().waitFor();
+    await expectFit(page, 'immovable-address');
+    await page.getByRole('button', { name: 'Edit settings' }).click();
+    await page.getByLabel('Movable addresses').fill(VIRTUAL_IP);
+    await expectFit(page, 'redundancy-settings');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByText('Every role and shared virtual IP can fail over').waitFor();
+    await page.goto('/panel/settings?tab=directors');
   });
 
   it('runs a drill with a click, and shows the outage of each failover and the heartbeats', async () => {

@@ -64,7 +64,7 @@ afterAll(async () => {
 describe('redundancy in the panel', () => {
   it('shows the failover time that the manager calculates while the tolerance is chosen', async () => {
     await open('Failover');
-    await press('Edit tolerance and drill');
+    await press('Edit settings');
     await dialog().getByRole('slider').fill('120');
     const foreseen = await dialog().locator('output').innerText();
     await expectFit(page, 'redundancy-tolerance');

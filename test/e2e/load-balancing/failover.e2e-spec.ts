@@ -8,6 +8,9 @@ import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { SharingDirectors } from '../harness/sharing-directors.js';
 import type { Stores } from '../harness/stores.js';
+import { checkDatabase } from '../../../apps/manager/src/administration/checks/database-checks.js';
+import { MANAGER_CONFIG } from '../../../apps/manager/src/platform/config/manager-config.js';
+import { RoleAlarmWatch } from '../../../apps/manager/src/redundancy/roles/watch/alarm-watch.js';
 
 const VIRTUAL_IP = '192.0.2.80';
 
@@ -86,8 +89,25 @@ describe('automatic failover', () => {
     ]);
   });
 
-  it('reports which director holds the address, and why no other would take it over', async () => {
+  it('does not call an address outside the subnet protected, until the admin has seen it move', async () => {
+    const doubt = 'it is in no network of director-1';
+    const readDoctor = async (): Promise<string> => {
+      await manager.app.get(RoleAlarmWatch, { strict: false }).work();
+      return JSON.stringify(await checkDatabase(manager.app.get(MANAGER_CONFIG, { strict: false }), new Date()));
+    };
     pair.first.carriesSince = new Date().toISOString();
+    await until('the doubt', ({ groups }) => groups[0]?.reason?.includes(doubt) === true && !groups[0].isProtected);
+    expect(pair.second.state?.sections?.failover?.doubtfulAddresses).toEqual([VIRTUAL_IP]);
+    for (const path of ['/health', '/redundancy', `/redundancy/what-if?nodeId=${pair.first.machine.id}`])
+      expect((await admin.get(path)).text).toContain(doubt);
+    await expect.poll(readDoctor).toContain(doubt);
+    const refused = await admin.patch('/redundancy', { spec: { movableAddresses: ['shop'] } });
+    expect(problemOf(refused)).toMatchObject({ errors: [{ pointer: '/spec/movableAddresses' }] });
+    await admin.patch('/redundancy', { spec: { movableAddresses: [VIRTUAL_IP] } });
+    await expect.poll(readDoctor).not.toContain(doubt);
+  });
+
+  it('reports which director holds the address, and why no other would take it over', async () => {
     await until('protection', ({ groups }) => groups[0]?.isProtected === true);
     expect((await failover()).groups[0]?.directors).toMatchObject([
       { name: 'director-1', isCarrier: true },

@@ -16,6 +16,7 @@ import { addressSwap } from './address-swap.js';
 import { type Group, groupScenario, MAIL, MEMBERS, STANDBY, TOLERANCE_SECONDS, until, watch, WEB } from './group.js';
 import { RoleCluster } from './role-cluster.js';
 import { standbyData } from './standby-data.js';
+import { roleVirtualMac } from './role-virtual-mac.js';
 
 const NOBODY = ['nobody', 'nobody'];
 /** With preloading, the services run on both holder and standby, so only the gate keeps two machines from answering. */
@@ -239,6 +240,7 @@ export const redundancyGroups: Suite<RoleCluster> = {
     healedPartition,
     timedDisable,
     flapping,
+    roleVirtualMac,
     standbyData,
     addressSwap,
   ],

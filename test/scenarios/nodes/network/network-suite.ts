@@ -5,6 +5,7 @@ import { privateNetwork } from './private-network.js';
 import { TwoNetworks } from './two-networks.js';
 import { virtualMac } from './virtual-mac.js';
 import { vlan } from './vlan.js';
+import { outsideSubnet } from './outside-subnet.js';
 
 const NETWORK = ['libs/net', 'apps/node-agent/src/network'];
 
@@ -18,6 +19,7 @@ export const twoNetworks: Suite<TwoNetworks> = {
     { ...virtualMac, covers: [...NETWORK, ...DIRECTOR_FAILOVER] },
     { ...networkChanges, covers: [...NETWORK, 'apps/manager/src/nodes/network'] },
     { ...vlan, covers: [...NETWORK, ...DIRECTOR_FAILOVER] },
+    { ...outsideSubnet, covers: DIRECTOR_FAILOVER },
   ],
   up: (place) => TwoNetworks.up(place),
   traces: (networks) => networks.traces(),

@@ -3,7 +3,7 @@ import { without } from '../kinds.js';
 import { toPresent } from '../present-object.js';
 import { type ApplyKind, readable, stated } from './apply-kind.js';
 
-/** The outage tolerance and the weekly drill. These settings always exist, so they are only updated. */
+/** The failover settings. They always exist, so they are only updated. */
 export const redundancy: ApplyKind = {
   isTagged: false,
   naming: { pointer: '', example: '' },

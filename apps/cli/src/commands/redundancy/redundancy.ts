@@ -1,4 +1,4 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import {
   asChange,
@@ -10,7 +10,7 @@ import {
 } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
-import { duration } from '../../options.js';
+import { commaList, duration } from '../../options.js';
 import { type Column, renderTable, safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import { nodeIdOf } from '../nodes/nodes.js';
@@ -122,13 +122,17 @@ export function addRedundancy(program: Command, sessionOf: SessionOf, prompt: Pr
   addTwoMachines(noun, sessionOf, prompt);
 }
 
-function statusText({ spec: { outageToleranceSeconds, drill }, status }: Schemas['RedundancyView']): string {
+function statusText({ spec, status }: Schemas['RedundancyView']): string {
+  const { outageToleranceSeconds, drill, usesVirtualMac, checksRouter, movableAddresses = [] } = spec;
   const { isAvailable, reasons, takeover, voters, addresses, withoutWitness, fenceDevices, resources } = status;
   return [
     isAvailable ? 'Available: every role and shared virtual IP can fail over.' : 'Not available:',
     ...reasons.map((reason) => `  ${safeText(reason)}`),
     `Outage tolerance: ${outageToleranceSeconds} s. A failover takes ${takeover.usualSeconds} s, at worst ${takeover.worstSeconds} s.`,
     `Weekly drill: ${drill === null ? 'none' : `${drill.weekday}, ${drill.hourUtc}:00 UTC`}.`,
+    ...(usesVirtualMac === true ? ['Roles use virtual MACs.'] : []),
+    ...(checksRouter === true ? ['The router check of roles is on.'] : []),
+    ...(movableAddresses.length === 0 ? [] : [`Declared movable: ${safeText(movableAddresses.join(', '))}.`]),
     ...(status.etcdClusterVersion === undefined
       ? []
       : [`Voters need etcd ${safeText(status.etcdClusterVersion)} or later.`]),
@@ -150,6 +154,14 @@ function scheduleOf(text: string): Schemas['DrillSchedule'] | null {
   return { weekday, hourUtc: Number(hour) };
 }
 
+interface SettingOptions extends ChangeOptions, TieBreakerOptions {
+  readonly outageTolerance?: number;
+  readonly drill?: string;
+  readonly virtualMac?: 'on' | 'off';
+  readonly routerCheck?: 'on' | 'off';
+  readonly movableAddresses?: string[];
+}
+
 function addSettings(noun: Command, sessionOf: SessionOf): void {
   withTieBreaker(asChange(noun.command('update')))
     .description('change the failover settings; omitted settings are kept, and "--tie-breaker none" turns that off')
@@ -159,30 +171,45 @@ function addSettings(noun: Command, sessionOf: SessionOf): void {
       duration,
     )
     .option('--drill <when>', 'weekly failover drill of roles and directors, in UTC, such as "sun 03:00"; or "none"')
-    .action(
-      async (
-        options: ChangeOptions & TieBreakerOptions & { outageTolerance?: number; drill?: string },
-        command: Command,
-      ) => {
-        const { outageTolerance, drill } = options;
-        const tieBreaker = options.tieBreaker === 'none' ? null : readTieBreaker(options);
-        const spec = {
-          ...(outageTolerance === undefined ? {} : { outageToleranceSeconds: outageTolerance }),
-          ...(drill === undefined ? {} : { drill: scheduleOf(drill) }),
-          ...(tieBreaker === undefined ? {} : { tieBreaker }),
-        };
-        if (Object.keys(spec).length === 0)
-          throw new UsageError('Specify at least one setting to change, such as --outage-tolerance 30s.');
-        const session = sessionOf(command);
-        const { etag } = unwrap(await session.api.GET('/api/v1/redundancy'));
-        const params = { header: { 'If-Match': etag }, query: changeQuery(options) };
-        await reportChangeWithHint(
-          session,
-          unwrap(await session.api.PATCH('/api/v1/redundancy', { params, body: { spec } })).body,
-          options,
-        );
-      },
-    );
+    .addOption(
+      new Option('--virtual-mac <on|off>', 'whether the IPv4 addresses of roles take a MAC along').choices([
+        'on',
+        'off',
+      ]),
+    )
+    .addOption(
+      new Option(
+        '--router-check <on|off>',
+        'whether the holder of a role checks that the router follows a failover',
+      ).choices(['on', 'off']),
+    )
+    .option(
+      '--movable-addresses <list>',
+      'addresses that you have seen move, where a drill cannot prove it; or "none"',
+      commaList,
+    )
+    .action(async (options: SettingOptions, command: Command) => {
+      const { outageTolerance, drill, virtualMac, routerCheck, movableAddresses } = options;
+      const tieBreaker = options.tieBreaker === 'none' ? null : readTieBreaker(options);
+      const spec = {
+        ...(outageTolerance === undefined ? {} : { outageToleranceSeconds: outageTolerance }),
+        ...(drill === undefined ? {} : { drill: scheduleOf(drill) }),
+        ...(tieBreaker === undefined ? {} : { tieBreaker }),
+        ...(virtualMac === undefined ? {} : { usesVirtualMac: virtualMac === 'on' }),
+        ...(routerCheck === undefined ? {} : { checksRouter: routerCheck === 'on' }),
+        ...(movableAddresses && { movableAddresses: movableAddresses.filter((one) => one !== 'none') }),
+      };
+      if (Object.keys(spec).length === 0)
+        throw new UsageError('Specify at least one setting to change, such as --outage-tolerance 30s.');
+      const session = sessionOf(command);
+      const { etag } = unwrap(await session.api.GET('/api/v1/redundancy'));
+      const params = { header: { 'If-Match': etag }, query: changeQuery(options) };
+      await reportChangeWithHint(
+        session,
+        unwrap(await session.api.PATCH('/api/v1/redundancy', { params, body: { spec } })).body,
+        options,
+      );
+    });
 
   asTimed(noun.command('disable'), '24h')
     .description('disable automatic failover of all roles for a limited time')

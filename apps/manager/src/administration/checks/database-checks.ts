@@ -92,7 +92,19 @@ async function checkCluster(client: pg.Client, config: ManagerConfig): Promise<F
     await checkIdentity(cluster, config),
     ...checkRelease(changes.rows.map(({ name }) => name)),
     ...checkQuorumIp(cluster, config),
+    ...(await checkMovingAddresses(client)),
   ];
+}
+
+/** Only the running manager has the nodes' reports, so this repeats its alarm. */
+async function checkMovingAddresses(client: pg.Client): Promise<Finding[]> {
+  const { rows } = await client.query<{ message: string }>(
+    `SELECT message FROM alarm WHERE code = 'address-immovable' AND cleared_at IS NULL`,
+  );
+  const effect = 'After a failover, clients may not reach the new holder.';
+  return rows.map(({ message }) =>
+    warning('Failover', { found: 'an address is not protected', effect, mend: message }),
+  );
 }
 
 async function checkIdentity({ id }: Cluster, { stateDir }: ManagerConfig): Promise<Finding> {

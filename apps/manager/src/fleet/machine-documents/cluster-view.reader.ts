@@ -85,6 +85,18 @@ export class ClusterViewReader {
 
   /** Reads all desired state in this transaction. Nodes that are joining or leaving are excluded. */
   async read(tx: EntityManager, isPublished = false): Promise<ClusterView> {
+    return this.readWith(tx, (context) => this.sectionsOfMachines(tx, context, isPublished));
+  }
+
+  /** Like `read`, but skips the sections of the features, which take the most time. */
+  readWithoutSections(tx: EntityManager): Promise<ClusterView> {
+    return this.readWith(tx, () => Promise.resolve(new Map<string, MachineSections>()));
+  }
+
+  private async readWith(
+    tx: EntityManager,
+    readSections: (context: SectionContext) => Promise<Map<string, MachineSections>>,
+  ): Promise<ClusterView> {
     const cluster = await readCluster(tx);
     const context = await this.contextOf(tx, cluster);
     const stored: ClusterView = {
@@ -97,7 +109,8 @@ export class ClusterViewReader {
       adoptions: await this.section('adoptions', tx),
       settings: await this.section('settings', tx),
       pins: (await this.sections.pins?.(tx)) ?? [],
-      sections: await this.sectionsOfMachines(tx, context, isPublished),
+      movableAddresses: (await this.sections.movableAddresses?.(tx)) ?? [],
+      sections: await readSections(context),
     };
     return this.derivations.reduce((view, derive) => derive(view), applyBalancingSwitch(stored));
   }

@@ -77,6 +77,8 @@ export interface ContributedSections {
   readonly adoptions: Adoptions;
   readonly settings: SettingsLayers;
   readonly pins?: readonly VirtualIpPin[];
+  /** The addresses that an admin has declared movable, in canonical form. */
+  readonly movableAddresses?: readonly string[];
   readonly addressProviders?: readonly ViewedProvider[];
 }
 

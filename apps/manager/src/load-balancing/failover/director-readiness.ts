@@ -18,34 +18,41 @@ export function describeGroup(
   { routerId, virtualIps, directors, preferredDirectorId }: SharedVirtualIps,
   known: (directorId: string) => KnownDirector,
   now: Date,
+  addressFault: string | null,
 ): SharedVirtualIpsView {
   const views = directors.map((director) =>
     describeDirector(director, { routerId, virtualIps }, known(director.id), now),
   );
-  const carriers = views.filter(({ isCarrier }) => isCarrier);
-  const successors = views.filter(({ nodeId }) => carriers.length !== 1 || carriers[0]?.nodeId !== nodeId);
-  const isProtected = carriers.length > 0 && successors.some(({ isReady }) => isReady);
+  const [wait] = views
+    .filter(({ isCarrier }) => isCarrier)
+    .flatMap(({ nodeId }) => describeRoutingWait(known(nodeId).observation?.report, virtualIps) ?? []);
+  const reason = whyNoSuccessor(views) ?? wait ?? addressFault;
   return {
     routerId,
     addresses: virtualIps.map(({ address }) => address),
     preferredDirectorId,
     directors: views,
-    isProtected,
-    reason: isProtected ? null : reasonOf(carriers, successors),
+    isProtected: reason === null,
+    reason,
+    ...(addressFault !== null && { addressFault }),
   };
 }
 
 /** Returns why the virtual IPs cannot be handed over now, or null if they can. */
-export function handoverObstacle({ addresses, directors, isProtected, reason }: SharedVirtualIpsView): string | null {
-  if (!isProtected) return `No director can take over ${addresses[0] ?? ''}: ${reason ?? ''}`;
+export function handoverObstacle({ addresses, directors }: SharedVirtualIpsView): string | null {
+  const reason = whyNoSuccessor(directors);
+  if (reason !== null) return `No director can take over ${addresses[0] ?? ''}: ${reason}`;
   const successors = directors.filter(({ isCarrier, isReady }) => isReady && !isCarrier);
   const [first] = successors;
   if (first === undefined || successors.some(({ isInSync }) => isInSync !== false)) return null;
   return `${first.name} was down and is still syncing the open connections. Try again in a moment.`;
 }
 
-function reasonOf(carriers: readonly FailoverDirectorView[], successors: readonly FailoverDirectorView[]): string {
+function whyNoSuccessor(directors: readonly FailoverDirectorView[]): string | null {
+  const carriers = directors.filter(({ isCarrier }) => isCarrier);
   if (carriers.length === 0) return 'No director reports that it holds the virtual IPs.';
+  const successors = directors.filter(({ isCarrier }) => carriers.length > 1 || !isCarrier);
+  if (successors.some(({ isReady }) => isReady)) return null;
   return successors.flatMap(({ reason }) => reason ?? []).join(' ');
 }
 

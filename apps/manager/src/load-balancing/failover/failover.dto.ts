@@ -1,4 +1,4 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ADVERT_TRANSPORTS } from '#libs/contracts';
 
 /** A director that can hold a group of virtual IPs. */
@@ -46,10 +46,14 @@ export class SharedVirtualIpsView {
   @ApiProperty({ type: [FailoverDirectorView] })
   directors!: FailoverDirectorView[];
 
-  /** Whether another director would take over if the current one died now. */
+  /** Whether another director would take over if the current one died now, and the clients would follow. */
   isProtected!: boolean;
 
-  /** Why no director would take over; null if one would. */
+  /** Why clients may not follow the addresses to another node, and what to do. It does not prevent a handover or a drill. */
+  @ApiPropertyOptional({ type: 'string' })
+  addressFault?: string;
+
+  /** Why the virtual IPs are not protected; null if they are. */
   @ApiProperty({ type: 'string', nullable: true })
   reason!: string | null;
 }

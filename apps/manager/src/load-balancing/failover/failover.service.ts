@@ -8,7 +8,7 @@ import type { ClusterView } from '../../fleet/machine-documents/cluster-view.js'
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStateRepository } from '../../fleet/machine-documents/machine-state.repository.js';
 import { failoverOf } from './failover-settings.js';
-import { addressesIn, sharedVirtualIps } from './shared-virtual-ips.js';
+import { addressesIn, type SharedVirtualIps, sharedVirtualIps } from './shared-virtual-ips.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -18,6 +18,7 @@ import { describeGroup, handoverObstacle } from './director-readiness.js';
 import type { FailoverView, SharedVirtualIpsView } from './failover.dto.js';
 import { findRouting } from '../../fleet/node-reports/routing.js';
 import { isFresh } from '../../fleet/observations/freshness.js';
+import { describeMoveFault } from '../../fleet/node-reports/address-mobility.js';
 
 /**
  * How long to wait for a handover. This is longer than a director may need to release the addresses and to see that
@@ -64,11 +65,28 @@ export class Failover {
       isEnabled,
       advertMilliseconds,
       transport,
-      groups: shared.map((group) => describeGroup(group, known, now)),
+      groups: shared.map((group) => describeGroup(group, known, now, this.describeAddressFault(group, view))),
       unprotected: view.virtualIps
         .map(({ address }) => address)
         .filter((address) => !addresses.has(canonicalAddress(address))),
     };
+  }
+
+  /** Says for each group of virtual IPs why clients would not follow it to another director. */
+  async listAddressFaults(): Promise<string[]> {
+    const view = await this.views.readWithoutSections(this.transactor.reader);
+    return sharedVirtualIps(view).flatMap((group) => this.describeAddressFault(group, view) ?? []);
+  }
+
+  isCheckingRouter(directorId: string): boolean {
+    return this.store.getLatest(directorId)?.report.routerCheck?.isPending === true;
+  }
+
+  private describeAddressFault({ virtualIps, directors }: SharedVirtualIps, view: ClusterView): string | null {
+    return describeMoveFault({ addresses: virtualIps, candidates: directors }, view, {
+      reportOf: (id) => this.store.getLatest(id)?.report,
+      drill: 'directorate directors drill',
+    });
   }
 
   /** Makes a director hand all its shared virtual IPs to another. Refuses if no director could take over. */

@@ -13,6 +13,7 @@ import {
 import type { ClusterView, ViewedMachine, VirtualIp } from '../../fleet/machine-documents/cluster-view.js';
 import { findRoutedNetwork } from '../../fleet/machine-documents/routed-addresses.js';
 import { failoverOf } from './failover-settings.js';
+import { findDoubts } from '../../fleet/node-reports/address-mobility.js';
 
 type SharingInput = Pick<
   ClusterView,
@@ -25,6 +26,8 @@ type SharingInput = Pick<
   | 'pins'
   | 'privateIp'
   | 'overlay'
+  | 'addressProviders'
+  | 'movableAddresses'
 >;
 
 /** A group of virtual IPs that fail over together between the same directors. */
@@ -121,10 +124,14 @@ function failoverSectionOf(
   const { advertMilliseconds, transport, checksRouter } = failoverOf(view.settings, view.clusterId);
   const hasSuccessor = ({ directors }: SharedVirtualIps): boolean =>
     directors.some(({ id, isInMaintenance }) => id !== machine.id && !isInMaintenance);
+  const doubtfulAddresses = own.flatMap(({ virtualIps, directors }) => [
+    ...findDoubts({ addresses: virtualIps, candidates: directors }, view).keys(),
+  ]);
   return {
     advertMilliseconds,
     transport,
     ...(checksRouter ? { checksRouter } : {}),
+    ...(doubtfulAddresses.length > 0 ? { doubtfulAddresses } : {}),
     isHeld: machine.isInMaintenance && own.every(hasSuccessor),
     ...syncNetworkOf(view, shared),
     groups: own.flatMap(({ routerId, virtualIps, directors, preferredDirectorId, usesVirtualMac }) => {

@@ -14,6 +14,7 @@ import { ProbesModule } from '../probes/probes.module.js';
 import { HealthController } from './health.controller.js';
 import { HealthService } from './health.service.js';
 import { WatchGaps } from './watch-gaps.js';
+import { FailoverModule } from '../../load-balancing/failover/failover.module.js';
 
 @Module({
   imports: [
@@ -27,6 +28,7 @@ import { WatchGaps } from './watch-gaps.js';
     SiteMailModule,
     SmsModule,
     RoleStatusModule,
+    FailoverModule,
     ChangesModule,
     ProbesModule,
   ],

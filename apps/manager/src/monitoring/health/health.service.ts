@@ -35,6 +35,7 @@ import { addOutageAlarms, type PartConditions, queuePart, rollUp, tallyOf, weigh
 import { judgeSms } from './sms-conditions.js';
 import { WatchGaps } from './watch-gaps.js';
 import { Rehearsal } from '../../platform/database/rehearsal.js';
+import { Failover } from '../../load-balancing/failover/failover.service.js';
 
 @Injectable()
 export class HealthService {
@@ -47,6 +48,7 @@ export class HealthService {
     private readonly mail: MailConditions,
     private readonly sms: SmsStatus,
     private readonly roles: RoleStatus,
+    private readonly failover: Failover,
     private readonly alarms: AlarmRepository,
     private readonly runs: RedisRuns,
     private readonly watchdog: RedisWatchdog,
@@ -134,7 +136,10 @@ export class HealthService {
       dns: machines.some(({ roles }) => roles.includes('dns')) ? judgeDns(this.reports.readFor(machines)) : [],
       mail: machines.some(({ roles }) => roles.includes('mail')) ? await this.readMail(leftOutIds) : [],
       sms: machines.some(isGateway) && !this.rehearsal.isOn ? judgeSms(await this.sms.read()) : [],
-      redundancy: isReported(({ writerRoles }) => writerRoles) ? await this.readRedundancy() : [],
+      redundancy: [
+        ...(isReported(({ writerRoles }) => writerRoles) ? await this.readRedundancy() : []),
+        ...(isReported(({ failover }) => failover?.groups) ? await this.readVirtualIps() : []),
+      ],
     };
   }
 
@@ -160,6 +165,10 @@ export class HealthService {
     if (condition === null || leftOutIds.has(condition.service.id)) return [];
     const { service, state, reason } = condition;
     return [{ state, reason: `The mail service ${service.name} is ${state}: ${reason}` }];
+  }
+
+  private async readVirtualIps(): Promise<Condition[]> {
+    return (await this.failover.listAddressFaults()).map((reason) => ({ state: 'degraded', reason }));
   }
 
   private async readRedundancy(): Promise<Condition[]> {

@@ -19,6 +19,7 @@ export const ALARM_CODES = [
   'bond-degraded',
   'overlay-link',
   'router-check',
+  'address-immovable',
   'address-provider',
   'queue-silent',
   'restart-needed',

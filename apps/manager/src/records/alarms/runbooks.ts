@@ -121,13 +121,22 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Continue with "directorate rolling resume", or give the run up with "directorate rolling cancel".',
     ],
   },
-  'router-check': {
-    meaning: "The router answers a ping from the director's own address, but not one from a virtual IP that it holds.",
-    effect: 'Clients behind the router probably cannot reach the virtual IP.',
+  'address-immovable': {
+    meaning: 'The network does not let a virtual IP or the address of a writer role move, or that has not been proven.',
+    effect: 'A standby still takes the address over, but clients may not reach it there.',
     steps: [
-      'Clear the virtual IP from the ARP or neighbour cache of the router.',
-      'If the router ignores gratuitous ARP, run "directorate director-settings update --failover-virtual-mac on".',
-      'If the virtual MAC is already on, check that the switch or hypervisor allows it on the port of every director.',
+      'Run "directorate redundancy status", which names each address and the cause.',
+      'If a provider routes the address, add or repair its address provider.',
+      'Otherwise run "directorate directors drill" or "directorate redundancy drill". Clients are cut off during the drill if the router does not follow.',
+    ],
+  },
+  'router-check': {
+    meaning: "The router answers a ping from the node's own address, but not one from a moving address that it holds.",
+    effect: 'Clients behind the router probably cannot reach that address.',
+    steps: [
+      'Clear the address from the ARP or neighbour cache of the router.',
+      'If the router ignores gratuitous ARP, run "directorate director-settings update --failover-virtual-mac on", or for a writer role "directorate redundancy update --virtual-mac on".',
+      'If the virtual MAC is already on, check that the switch or hypervisor allows it on the port of every node.',
     ],
   },
   'address-provider': {

@@ -33,7 +33,8 @@ export async function replaceNodes(tx: EntityManager, node: NewNode): Promise<vo
     UPDATE address SET preferred_director_id = NULL;
     UPDATE virtual_service SET director_ids = NULL, revision = revision + 1;
     UPDATE director_settings SET settings = settings #- '{failover,isEnabled}';
-    UPDATE redundancy_settings SET spec = spec - 'tieBreaker', disabled = NULL, fence_devices = '{}';`);
+    UPDATE redundancy_settings SET spec = spec - 'tieBreaker' - 'movableAddresses' - 'usesVirtualMac',
+      disabled = NULL, fence_devices = '{}';`);
 }
 
 /** Each virtual service keeps one real server for each port. Servers that were not nodes stay as they are. */

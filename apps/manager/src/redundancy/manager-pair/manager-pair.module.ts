@@ -19,6 +19,7 @@ import { PairPreflight } from './pair-preflight.js';
 import { PairViews } from './pair-views.js';
 import { PairWatch } from './pair-watch.js';
 import { pairSteps } from './pair-steps.js';
+import { RoleStatusModule } from '../roles/status/role-status.module.js';
 
 @Module({
   imports: [
@@ -32,6 +33,7 @@ import { pairSteps } from './pair-steps.js';
     ChangesModule,
     ArbiterModule,
     RoleSourcesModule,
+    RoleStatusModule,
   ],
   controllers: [ManagerPairController],
   providers: [ManagerPairService, PairPreflight, PairViews, PairWatch],

@@ -10,6 +10,7 @@ import { Clock } from '../../platform/config/clock.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import type { ManagerPairMember, ManagerPairView } from './manager-pair.dto.js';
 import { describeDifferences } from './pair-differences.js';
+import { RoleStatus } from '../roles/status/role-status.js';
 
 @Injectable()
 export class PairViews {
@@ -17,6 +18,7 @@ export class PairViews {
     @Inject(MANAGER_CONFIG) private readonly config: ManagerConfig,
     private readonly machines: MachineRepository,
     private readonly observations: ObservationStore,
+    private readonly roles: RoleStatus,
     private readonly clock: Clock,
   ) {}
 
@@ -26,8 +28,12 @@ export class PairViews {
     if (pair === null) return { revision, spec: null, status: { state: 'standalone', roleId: null, members: [] } };
     const { id: roleId, phase, primaryId, secondaryId, address, fallback, stableSeconds } = pair;
     const names = new Map((await this.machines.list()).map(({ id, name }) => [id, name]));
+    const addressFault = (await this.roles.snapshot()).addressFaults?.get(roleId);
     const members = [primaryId, secondaryId].map((id) => this.member(roleId, id, names.get(id) ?? id));
-    const isProtected = ['active', 'ready'].every((wanted) => members.some(({ state }) => state === wanted));
+    for (const member of members) if (member.state === 'ready') member.trouble = addressFault ?? null;
+    const isProtected =
+      addressFault === undefined &&
+      ['active', 'ready'].every((wanted) => members.some(({ state }) => state === wanted));
     const differences = describeDifferences(this.readReport(primaryId), this.readReport(secondaryId));
     const running = isProtected ? 'protected' : 'unprotected';
     return {

@@ -40,6 +40,16 @@ export class RedundancySpecView {
   /** Absent while the tie-breaker is off. */
   @ApiPropertyOptional({ type: TieBreakerSpec })
   tieBreaker?: TieBreakerSpec;
+
+  /** Whether the IPv4 addresses of roles move with a MAC address. Off if absent. */
+  usesVirtualMac?: boolean;
+
+  /** Whether holders check that their router follows a failover. Off if absent. */
+  checksRouter?: boolean;
+
+  /** The addresses that count as movable without a proof by the router check. */
+  @ApiPropertyOptional({ type: [String] })
+  movableAddresses?: string[];
 }
 
 /** Virtual IPs, and the only director that may hold them. */

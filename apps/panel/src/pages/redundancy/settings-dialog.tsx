@@ -5,8 +5,8 @@ import { answerOf, api } from '../../api/client.js';
 import { useTrackOperation } from '../../changes/changes.js';
 import { useTwoEditors } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
-import { Choice } from '../../ui/dialogs/choices.js';
-import { Field } from '../../ui/dialogs/field.js';
+import { Choice, Ticks } from '../../ui/dialogs/choices.js';
+import { Field, TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
 import { Fact } from '../../ui/fact.js';
 
@@ -14,8 +14,13 @@ type Weekday = Schemas['DrillSchedule']['weekday'];
 const t = texts.redundancy;
 const DAYS = [['none', t.noDrill] as const, ...(Object.entries(t.weekdays) as [Weekday, string][])];
 const HOURS = Array.from({ length: 24 }, (_, hour) => [String(hour), `${hour}:00`] as const);
+const ROUTER_OPTIONS = [
+  ['usesVirtualMac', texts.failover.usesVirtualMac],
+  ['checksRouter', texts.failover.checksRouter],
+] as const;
+type RouterOption = (typeof ROUTER_OPTIONS)[number][0];
 
-/** Edits the outage tolerance and the weekly drill, and shows the resulting failover time. */
+/** Edits the failover settings, and shows the resulting failover time. */
 export function SettingsDialog({
   present,
   onClose,
@@ -27,11 +32,23 @@ export function SettingsDialog({
   const [seconds, setSeconds] = useState(spec.outageToleranceSeconds);
   const [weekday, setWeekday] = useState<Weekday | 'none'>(spec.drill?.weekday ?? 'none');
   const [hour, setHour] = useState(String(spec.drill?.hourUtc ?? 3));
+  const [chosen, setChosen] = useState<readonly RouterOption[]>(
+    ROUTER_OPTIONS.flatMap(([name]) => (spec[name] === true ? name : [])),
+  );
+  const [movable, setMovable] = useState(spec.movableAddresses?.join(', ') ?? '');
   const trackOperation = useTrackOperation();
   // Each extra second of tolerance makes the lease, and therefore the failover, one second longer.
   const longer = seconds - spec.outageToleranceSeconds;
   const drill = weekday === 'none' ? null : { weekday, hourUtc: Number(hour) };
-  const { dialog, onlyPatchOf } = useTwoEditors(present, { spec: { outageToleranceSeconds: seconds, drill } });
+  const { dialog, onlyPatchOf } = useTwoEditors(present, {
+    spec: {
+      outageToleranceSeconds: seconds,
+      drill,
+      usesVirtualMac: chosen.includes('usesVirtualMac'),
+      checksRouter: chosen.includes('checksRouter'),
+      movableAddresses: movable.match(/[^\s,]+/g) ?? [],
+    },
+  });
   return (
     <FormDialog
       size="small"
@@ -67,6 +84,14 @@ export function SettingsDialog({
       </DescriptionList>
       <Choice label={t.drill} help={t.drillHelp} value={weekday} options={DAYS} onChange={setWeekday} />
       {drill !== null && <Choice label={t.hour} value={hour} options={HOURS} onChange={setHour} />}
+      <Ticks label={t.roleAddresses} options={ROUTER_OPTIONS} chosen={chosen} onChange={setChosen} />
+      <TextField
+        label={t.movable}
+        help={t.movableHelp}
+        pointer="/spec/movableAddresses"
+        value={movable}
+        onChange={setMovable}
+      />
     </FormDialog>
   );
 }

@@ -20,6 +20,9 @@ export const redundancy = {
     drill: 'Weekly drill',
     drillHelp:
       'A drill moves each role and each shared virtual IP to a standby and back. Clients notice when a role moves.',
+    roleAddresses: 'Addresses of writer roles',
+    movable: 'Movable addresses',
+    movableHelp: 'Addresses that you have seen move, where a drill cannot prove it. Separate them with commas.',
     noDrill: 'None',
     drillAt: (day: string, hour: number) => `${day} at ${hour}:00 UTC`,
     hour: 'Hour (UTC)',
@@ -32,7 +35,7 @@ export const redundancy = {
       saturday: 'Saturday',
       sunday: 'Sunday',
     },
-    settings: 'Edit tolerance and drill',
+    settings: 'Edit settings',
     save: 'Save',
     disable: 'Disable temporarily',
     disableWhy: 'No role moves automatically, even if its holder fails. Failover is enabled again when the time is up.',

@@ -61,6 +61,7 @@ export const settings = {
       'directors on one network, over which they sync their connections. Turning it on moves the virtual IPs once.',
     isOn: 'Fail over virtual IPs between directors',
     usesVirtualMac: 'Use a virtual MAC for IPv4 (the switch or hypervisor must allow it)',
+    notProtected: 'Not protected',
     checksRouter: 'Check that the router follows a failover',
     addresses: 'Virtual IPs',
     more: (count: number) => `and ${count} more`,

@@ -1,8 +1,9 @@
 import type { MachineReport } from '#libs/contracts';
 import { describeOverlayProblem } from './overlay-problem.js';
+import { listFailedChecks, type RouterReport } from '../failed-router-checks.js';
 
 type Describe = (
-  report: Pick<MachineReport, 'restartsNeeded' | 'resources' | 'failover' | 'overlay'>,
+  report: RouterReport & Pick<MachineReport, 'restartsNeeded' | 'resources' | 'overlay'>,
   node: string,
   isRunning?: (nodeId: string) => boolean,
 ) => { message: string; hint: string } | null;
@@ -34,13 +35,13 @@ const describeBonds: Describe = ({ resources }, node) => {
       };
 };
 
-const describeUndelivered: Describe = ({ failover }, node) => {
-  const [first] = failover?.undelivered ?? [];
+const describeUndelivered: Describe = (report, node) => {
+  const first = listFailedChecks(report).find(({ isHeld }) => isHeld);
   return first === undefined
     ? null
     : {
         message: `${node} holds ${first.address}, but the router ${first.router} does not deliver its packets there.`,
-        hint: 'Clear the address from the ARP or neighbour cache of the router. If it ignores gratuitous ARP, turn on the virtual MAC.',
+        hint: 'Clear the address from the ARP or neighbour cache of the router. If it ignores gratuitous ARP, turn on the virtual MAC. If a provider routes the address, add an address provider.',
       };
 };
 

@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
-import { IsBoolean, IsObject, ValidateNested } from 'class-validator';
+import { ArrayMaxSize, IsArray, IsBoolean, IsObject, ValidateNested } from 'class-validator';
 import { HEARTBEAT_KINDS } from '#libs/contracts';
 import { ObjectView } from '../../../platform/http/bodies/object.dto.js';
 import { Nullable, Optional } from '../../../platform/http/bodies/text.js';
@@ -9,6 +9,7 @@ import { FenceDeviceView } from './partnership.dto.js';
 import { FailoverResourceView } from './resource.dto.js';
 import { RoleNodeView } from '../../model/role-records.dto.js';
 import { DrillSchedule, TieBreakerSpec, RedundancySpecView, RedundancyDisabledView } from '../../model/settings.dto.js';
+import { IsAddress } from '../../../platform/http/bodies/is-address.js';
 
 const VOTER_STATES = ['starting', 'follower', 'leader', 'failed', 'unknown'] as const;
 const VERDICTS = ['well', 'path-cut', 'service-down', 'peer-gone', 'cut-apart', 'isolated'] as const;
@@ -38,6 +39,27 @@ export class RedundancySpecPatch {
   @ValidateNested()
   @Type(() => TieBreakerSpec)
   tieBreaker?: TieBreakerSpec | null;
+
+  /** Whether each IPv4 address of a writer role moves with a MAC address of its own. */
+  @Optional()
+  @IsBoolean()
+  usesVirtualMac?: boolean;
+
+  /** Whether the holder of a writer role checks that its router delivers the role's packets. */
+  @Optional()
+  @IsBoolean()
+  checksRouter?: boolean;
+
+  /**
+   * Virtual IPs and addresses of roles that you have seen move, where the router check cannot prove it. They count as
+   * protected even outside their nodes' network, or on a routed one. The list replaces the present one.
+   */
+  @ApiPropertyOptional({ type: [String], maxItems: 4096 })
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(4096)
+  @IsAddress({ each: true })
+  movableAddresses?: string[];
 }
 
 export class PatchRedundancy {

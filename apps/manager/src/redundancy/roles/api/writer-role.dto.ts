@@ -107,6 +107,10 @@ export class WriterRoleView {
   /** Whether another node would take over if the holder died now. */
   isProtected!: boolean;
 
+  /** Why clients may not follow the addresses to another node, and what to do. It does not prevent a handover or a drill. */
+  @ApiPropertyOptional({ type: 'string' })
+  addressFault?: string;
+
   /** All reasons why the role is not protected. */
   @ApiProperty({ type: [String] })
   unprotectedReasons!: string[];

@@ -2,6 +2,7 @@ import { durationText } from '#libs/domain';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
 import type { Move } from '../../model/orders.js';
 import { listDelays } from '../status/role-views.js';
+import { reportIn, type RolesSnapshot } from '../status/roles-snapshot.js';
 
 /**
  * How long a move may take before it counts as failed. A holder may need a minute to stop. In a drill, the original
@@ -41,4 +42,10 @@ export function judgeMove(
     failure:
       `${successor.name} did not take ${role.name} over within ${durationText(patienceMs)}. ${successor.reason ?? successor.delay ?? listDelays(role).join(' ')}`.trim(),
   };
+}
+
+/** Whether the new holder has yet to find out if the router has followed the move. */
+export function awaitsRouterCheck(snapshot: RolesSnapshot, { to, orderedAt }: Move): boolean {
+  const isInTime = snapshot.now.getTime() - Date.parse(orderedAt) < MOVE_PATIENCE_MS;
+  return isInTime && reportIn(snapshot, to.nodeId)?.routerCheck?.isPending === true;
 }

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { FenceDevice } from '#libs/contracts';
+import { canonicalAddress } from '#libs/domain';
 import type { Change, ChangeTerms } from '../../../changes/change.js';
 import { type ChangeResult, ChangesService } from '../../../changes/changes.service.js';
 import { hideSecrets } from '../../../changes/hide-secrets.js';
@@ -55,12 +56,20 @@ export class RedundancySettings {
         outageToleranceSeconds = spec.outageToleranceSeconds,
         drill = spec.drill,
         tieBreaker = spec.tieBreaker,
+        usesVirtualMac = spec.usesVirtualMac,
+        checksRouter = spec.checksRouter,
+        movableAddresses = spec.movableAddresses,
       } = input.spec;
       return {
         spec: {
           outageToleranceSeconds,
           drill: drill && { weekday: drill.weekday, hourUtc: drill.hourUtc },
           ...(tieBreaker && { tieBreaker: { routerAddress: tieBreaker.routerAddress, acceptsSplitBrain: true } }),
+          ...(usesVirtualMac !== undefined && { usesVirtualMac }),
+          ...(checksRouter !== undefined && { checksRouter }),
+          ...(movableAddresses && {
+            movableAddresses: [...new Set(movableAddresses.map(canonicalAddress))],
+          }),
         },
       };
     });

@@ -9,7 +9,7 @@ import { type Move, NO_ORDERS, readOrders, writeOrders } from '../../model/order
 import { roleAmong } from '../status/role-status.js';
 import { listDelays, roleViews } from '../status/role-views.js';
 import { type RolesSnapshot, roleReportIn } from '../status/roles-snapshot.js';
-import { judgeMove, stepOf } from './judge-move.js';
+import { awaitsRouterCheck, judgeMove, stepOf } from './judge-move.js';
 import { OrderChanges, type OrderedRole } from './order-changes.js';
 import { chooseSuccessor, type Wish } from './pre-check.js';
 
@@ -61,7 +61,9 @@ export class RoleMoves {
       if (delays.length > 0) await this.operations.explain(operationId, stepOf(move), delays.join(' '));
       return;
     }
-    const { failure } = ending;
+    if (isDrill && ending.failure === null && awaitsRouterCheck(snapshot, move)) return;
+    // The role returns first, so that a failed drill does not leave it where no client reaches it.
+    const failure = ending.failure ?? (isDrill && back === null ? (role?.addressFault ?? null) : null);
     const at = snapshot.now.toISOString();
     const { name = roleId, epoch = 0 } = role ?? {};
     const next =

@@ -6,9 +6,8 @@ import type { RedundancySettings } from './redundancy-settings.js';
 const DEFAULTS = `'${JSON.stringify(DEFAULT_SPEC)}'`;
 
 /**
- * Describes which redundancy settings are part of the configuration history: the outage tolerance, the drill schedule
- * and the tie-breaker. The other settings are left out, because an undo must not disable failover again, or restore the
- * fence device of hardware that has been replaced.
+ * Describes which redundancy settings are part of the configuration history: those in `spec`. The others are left out,
+ * because an undo must not disable failover again, or restore the fence device of hardware that has been replaced.
  */
 export const redundancyKind = (settings: RedundancySettings): ConfigurationKind => ({
   type: 'redundancy',

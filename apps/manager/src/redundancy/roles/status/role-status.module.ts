@@ -34,6 +34,6 @@ export class RoleStatusModule {
     holdings.register(() => status.holdings());
     view.contributeSteps({ writerRoles: roleSteps });
     view.contributeSections((tx, context) => status.sections(tx, context));
-    view.contribute({ pins: (tx) => status.pins(tx) });
+    view.contribute({ pins: (tx) => status.pins(tx), movableAddresses: (tx) => status.readMovableAddresses(tx) });
   }
 }

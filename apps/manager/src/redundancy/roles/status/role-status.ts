@@ -21,6 +21,7 @@ import { listHoldings } from './holdings.js';
 import { redundancyView } from './redundancy-view.js';
 import { roleViews } from './role-views.js';
 import type { RolesSnapshot } from './roles-snapshot.js';
+import { findAddressFaults, withRouterSettings } from './role-mobility.js';
 
 export function roleAmong(roles: readonly WriterRoleView[], id: string): WriterRoleView {
   const role = roles.find((one) => one.id === id);
@@ -52,8 +53,9 @@ export class RoleStatus implements OnApplicationBootstrap {
   async sections(tx: EntityManager, context: SectionContext): Promise<Map<string, MachineSections>> {
     const definitions = await this.sources.read(tx, context);
     if (definitions.length === 0) return new Map();
-    const section = sectionOf(definitions, context, await readSettings(tx, this.clock.now()), await readOrders(tx));
-    return byMachine(section, context);
+    const settings = await readSettings(tx, this.clock.now());
+    const section = sectionOf(definitions, context, settings, await readOrders(tx));
+    return byMachine(withRouterSettings(section, context, settings.spec), context);
   }
 
   async readLeaseSeconds(tx: EntityManager): Promise<number> {
@@ -65,12 +67,16 @@ export class RoleStatus implements OnApplicationBootstrap {
     return disabled?.virtualIps?.map(({ nodeId, addresses }) => ({ nodeId, addresses, until: disabled.until })) ?? [];
   }
 
+  async readMovableAddresses(tx: EntityManager): Promise<string[]> {
+    return (await readSettings(tx, this.clock.now())).spec.movableAddresses ?? [];
+  }
+
   async snapshot(tx: EntityManager = this.transactor.reader): Promise<RolesSnapshot> {
     const context = await this.views.context(tx);
     const [settings, orders] = [await readSettings(tx, this.clock.now()), await readOrders(tx)];
     const section = sectionOf(await this.sources.read(tx, context), context, settings, orders);
     const roleIds = section.roles.map(({ id }) => id);
-    const snapshot: RolesSnapshot = {
+    const facts: RolesSnapshot = {
       settings,
       orders,
       section,
@@ -80,6 +86,7 @@ export class RoleStatus implements OnApplicationBootstrap {
       machines: new Map(context.machines.map((machine) => [machine.id, machine])),
       ...this.observe(context),
     };
+    const snapshot = { ...facts, addressFaults: findAddressFaults(facts, context) };
     if (tx === this.transactor.reader) this.recent = { snapshot, context };
     return snapshot;
   }

@@ -20,7 +20,16 @@ export function roleViews(snapshot: RolesSnapshot): WriterRoleView[] {
   const fates = new Map([...holderIds].map((id) => [id, fatesWithout(snapshot, baseViews, id)]));
   return baseViews.map((role) => {
     const unprotectedReasons = whyUnprotected(snapshot, role, fates.get(role.holder?.nodeId ?? '') ?? []);
-    return { ...role, isProtected: unprotectedReasons.length === 0, unprotectedReasons };
+    const addressFault = snapshot.addressFaults?.get(role.id);
+    // The reason of a candidate that is not ready can be the same fault of a provider.
+    const isExplained = unprotectedReasons.length > 0 && role.candidates.some(({ isReady }) => !isReady);
+    if (addressFault !== undefined && !isExplained) unprotectedReasons.push(addressFault);
+    return {
+      ...role,
+      isProtected: unprotectedReasons.length === 0,
+      unprotectedReasons,
+      ...(addressFault !== undefined && { addressFault }),
+    };
   });
 }
 

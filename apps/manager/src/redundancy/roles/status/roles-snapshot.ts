@@ -14,6 +14,8 @@ export interface RolesSnapshot {
   readonly orders: ReadonlyMap<string, Orders>;
   readonly usualGapsMs: ReadonlyMap<string, number>;
   readonly shortfalls: Shortfalls;
+  /** Why clients would not follow a role to another node, by the role's id. */
+  readonly addressFaults?: ReadonlyMap<string, string>;
   readonly voterIds: readonly string[];
   readonly machines: ReadonlyMap<
     string,

@@ -19,6 +19,8 @@ import { RoleStatus } from '../status/role-status.js';
 
 const INTERVAL_MS = 60_000;
 const ARRIVAL_MS = 30_000;
+/** A failed router check is repeated within this time. */
+const RECHECK_MS = 10_000;
 const POLL_MS = 250;
 const ALARM = 'director-drill';
 
@@ -28,6 +30,9 @@ const carriersOf = (groups: readonly Group[]): string[] => [
     groups.flatMap(({ directors }) => directors.flatMap(({ nodeId, isCarrier }) => (isCarrier ? nodeId : []))),
   ),
 ];
+
+const findAddressFault = (groups: readonly Group[]): string | null =>
+  groups.flatMap(({ addressFault }) => addressFault ?? [])[0] ?? null;
 
 function obstacleOf(groups: readonly Group[]): string | null {
   if (groups.length === 0) return 'Directors share no virtual IP.';
@@ -59,6 +64,7 @@ export class DirectorDrills extends BackgroundLoop {
     this.isDrilling = true;
     try {
       for (const nodeId of carriersOf(groups)) await this.thereAndBack(actor, nodeId);
+      await this.confirmClientsFollowed();
     } catch (error) {
       const message = `The drill of the directors has failed: ${messageOf(error)}`;
       await this.transactor.run((tx) =>
@@ -77,7 +83,8 @@ export class DirectorDrills extends BackgroundLoop {
     if (!isDue && (await this.alarms.raised(ALARM)).size === 0) return;
     const { groups } = await this.failover.view();
     if (groups.length === 0) await this.endAlarm();
-    else if (isDue && !this.isDrilling && obstacleOf(groups) === null) await this.drill(SYSTEM_ACTOR);
+    else if (isDue && !this.isDrilling && (obstacleOf(groups) ?? findAddressFault(groups)) === null)
+      await this.drill(SYSTEM_ACTOR);
   }
 
   /** The drill is due once in its scheduled hour, but not while a role is moving. */
@@ -119,8 +126,19 @@ export class DirectorDrills extends BackgroundLoop {
       const trouble =
         obstacleOf(groups) ??
         (groups.every(hasArrived) ? null : 'The virtual IPs have not arrived at the expected director.');
-      if (trouble === null) return groups;
-      if (waitedMs > ARRIVAL_MS) throw new Error(trouble);
+      const awaitsCheck = waitedMs <= ARRIVAL_MS && carriersOf(groups).some((id) => this.failover.isCheckingRouter(id));
+      if (trouble === null && !awaitsCheck) return groups;
+      if (trouble !== null && waitedMs > ARRIVAL_MS) throw new Error(trouble);
+    }
+  }
+
+  /** Runs after the way back, so that a failed drill does not leave the addresses where no client reaches them. */
+  private async confirmClientsFollowed(): Promise<void> {
+    for (let waitedMs = 0; ; waitedMs += POLL_MS) {
+      const [fault] = await this.failover.listAddressFaults();
+      if (fault === undefined) return;
+      if (waitedMs > RECHECK_MS) throw new Error(fault);
+      await sleep(POLL_MS);
     }
   }
 

@@ -10,6 +10,8 @@ import { roleViews } from '../status/role-views.js';
 import { roleAlarms } from './role-alarms.js';
 import { findFlappingVirtualIps } from './virtual-ip-alarms.js';
 import { areRolesUnused, ROLE_TABLES } from './unused-roles.js';
+import { Failover } from '../../../load-balancing/failover/failover.service.js';
+import { findImmovableAddresses } from './address-alarms.js';
 
 /**
  * The time between two checks. It is longer than a failover or an election takes, so a problem that two consecutive
@@ -26,6 +28,7 @@ const CODES = [
   'standby-unready',
   'heartbeat-path',
   'virtual-ip-flapping',
+  'address-immovable',
 ] as const;
 
 /** Raises and clears the alarms of writer roles and shared virtual IPs. */
@@ -36,6 +39,7 @@ export class RoleAlarmWatch extends ReportWatch {
 
   constructor(
     private readonly status: RoleStatus,
+    private readonly failover: Failover,
     private readonly alarms: AlarmsService,
     private readonly transactor: Transactor,
     queue: RedisWatchdog,
@@ -49,6 +53,7 @@ export class RoleAlarmWatch extends ReportWatch {
     const wanted = [
       ...roleAlarms(snapshot, roleViews(snapshot)),
       ...(await findFlappingVirtualIps(transactor.reader, await alarms.raised('virtual-ip-flapping'), snapshot.now)),
+      ...(await findImmovableAddresses(snapshot, this.failover)),
     ];
     if (wanted.length === 0 && amiss?.size === 0) {
       if (areRolesUnused(snapshot)) this.sleepUntilChanged([...ROLE_TABLES, 'writer_role_switch']);

@@ -39,6 +39,20 @@ export function forRoles(
   });
 }
 
+/** Counts a move as a loss if the clients would not follow it. */
+export function withAddressFaults(
+  consequences: readonly Addressed[],
+  owners: readonly Pick<SharedVirtualIpsView, 'addresses' | 'addressFault'>[],
+): Addressed[] {
+  const faulty = owners.filter(({ addressFault }) => addressFault !== undefined);
+  return consequences.map((one) => {
+    const reason = faulty.find(({ addresses }) =>
+      one.addresses.some((address) => addresses.includes(address)),
+    )?.addressFault;
+    return one.outcome === 'moves' && reason !== undefined ? { ...one, outcome: 'lost', reason } : one;
+  });
+}
+
 export function forVoters(
   snapshot: RolesSnapshot,
   nodeId: string,

@@ -15,8 +15,18 @@ import { storesKeptBy } from '../../../nodes/removal/removal-impact.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import type { WhatIfView } from '../api/what-if.dto.js';
 import { RoleStatus } from '../status/role-status.js';
+import { roleViews } from '../status/role-views.js';
 import { nodeIn, type RolesSnapshot } from '../status/roles-snapshot.js';
-import { forManager, forRoles, forService, forSingleMail, forStore, forVirtualIps, forVoters } from './consequences.js';
+import {
+  forManager,
+  forRoles,
+  forService,
+  forSingleMail,
+  forStore,
+  forVirtualIps,
+  forVoters,
+  withAddressFaults,
+} from './consequences.js';
 import { forecastRoles, forecastVirtualIps } from './shutdown.js';
 
 /** The state of the cluster that the predictions for all nodes share. */
@@ -87,7 +97,10 @@ export class WhatIf {
   }
 
   private async predictFailure({ snapshot, view, groups, services }: Situation, nodeId: string): Promise<WhatIfView> {
-    const addressed = [...forRoles(snapshot, nodeId), ...forVirtualIps(view, groups, nodeId)];
+    const addressed = withAddressFaults(
+      [...forRoles(snapshot, nodeId), ...forVirtualIps(view, groups, nodeId)],
+      [...roleViews(snapshot), ...groups],
+    );
     const fates = new Map(
       addressed.flatMap(({ addresses, outcome }) => addresses.map((one) => [canonicalAddress(one), outcome] as const)),
     );

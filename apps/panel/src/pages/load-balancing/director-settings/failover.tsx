@@ -1,4 +1,4 @@
-import { Card, CardBody, CardTitle, Content, Label, Switch } from '@patternfly/react-core';
+import { Alert, Card, CardBody, CardTitle, Content, Label, Switch } from '@patternfly/react-core';
 import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
@@ -25,6 +25,9 @@ const failoverQuery = queryOptions({
   refetchInterval: 2_000,
 });
 
+/** A fault of the addresses blocks nothing, because a drill or a handover is the way to clear it. */
+const obstacleOf = ({ reason, addressFault }: Group): string | null => (reason === addressFault ? null : reason);
+
 interface RowProps {
   readonly group: Group;
   readonly director: Director;
@@ -33,7 +36,7 @@ interface RowProps {
 }
 
 function DirectorRow({ group, director, isMoving, handOver }: RowProps): ReactElement {
-  const { addresses, isProtected, reason } = group;
+  const { addresses } = group;
   const { name, isCarrier, since, isReady, isInSync } = director;
   const more = addresses.length - SHOWN;
   return (
@@ -46,7 +49,7 @@ function DirectorRow({ group, director, isMoving, handOver }: RowProps): ReactEl
         {isCarrier ? (
           <Label color="blue">{t.carries}</Label>
         ) : isReady ? (
-          <Label color="green">{t.ready}</Label>
+          <Label color={group.addressFault === undefined ? 'green' : 'grey'}>{t.ready}</Label>
         ) : (
           <Label color="orange">{t.notReady}</Label>
         )}{' '}
@@ -63,7 +66,7 @@ function DirectorRow({ group, director, isMoving, handOver }: RowProps): ReactEl
             variant="link"
             size="sm"
             isLoading={isMoving}
-            blocked={isProtected ? null : reason}
+            blocked={obstacleOf(group)}
             onClick={() => handOver(director)}
           >
             {t.handOver}
@@ -86,7 +89,7 @@ function Drill({ groups }: { groups: readonly Group[] }): ReactElement {
         scope="cluster:write"
         variant="secondary"
         isLoading={isPending}
-        blocked={groups.find(({ isProtected }) => !isProtected)?.reason ?? null}
+        blocked={groups.flatMap((group) => obstacleOf(group) ?? [])[0] ?? null}
         onClick={() => !isPending && mutate()}
       >
         {t.drill}
@@ -132,6 +135,14 @@ function Groups({ groups }: { groups: readonly Group[] }): ReactElement {
           )}
         </Tbody>
       </Table>
+      {groups.map(
+        ({ routerId, addressFault }) =>
+          addressFault !== undefined && (
+            <Alert key={routerId} className="below" variant="warning" isInline component="h3" title={t.notProtected}>
+              {addressFault}
+            </Alert>
+          ),
+      )}
       <Drill groups={groups} />
       {error !== null && <ProblemCard error={error} />}
     </>
