@@ -28,7 +28,13 @@ const COLUMNS: readonly Column<Row>[] = [
 const MOVE_TIMEOUT_MS = 15 * 60_000;
 
 const rowsOf = ({ groups }: View): Row[] =>
-  groups.flatMap(({ addresses, directors }) => directors.map((director) => ({ ...director, addresses })));
+  groups.flatMap(({ addresses, directors, addressFault }) =>
+    directors.map((director) => {
+      // A standby that would get the addresses without their clients is of no use.
+      const isUseless = addressFault !== undefined && director.isReady && !director.isCarrier;
+      return { ...director, addresses, ...(isUseless && { isReady: false, reason: addressFault }) };
+    }),
+  );
 
 /** Adds `directors list | handover | drill`. */
 export function addDirectors(program: Command, sessionOf: SessionOf): void {

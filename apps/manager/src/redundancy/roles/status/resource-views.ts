@@ -36,9 +36,10 @@ export function directorTroubles(snapshot: RolesSnapshot, { view, groups }: Bala
   );
   return [
     ...silent.map(({ id, name }) => `The director ${silenceSince(name, snapshot.observations.get(id) ?? null)}`),
-    ...groups.flatMap(({ addresses, reason }) =>
-      reason === null ? [] : `${addresses.join(', ')} cannot fail over: ${reason}`,
-    ),
+    ...groups.flatMap(({ addresses, reason, addressFault }) => {
+      if (reason === null) return [];
+      return reason === addressFault ? reason : `${addresses.join(', ')} cannot fail over: ${reason}`;
+    }),
   ];
 }
 
