@@ -128,7 +128,7 @@ export const machineState = z.object({
    * only if all directors read message version 4, and therefore identify the packets that they forward to each other.
    */
   servingDirectors: z.object({ own: z.array(ip).max(4096), others: z.array(ip).max(4096) }).optional(),
-  /** Tells an app server that a director reads less than message version 4. Needs that version itself. */
+  /** Set for an app server while a director reads less than message version 4. Needs that version itself. */
   hasDirectorBefore4: z.boolean().optional(),
   /** An address in the private network, if the node also has a public one. Needs message version 3. */
   privateIp: ip.optional(),

@@ -28,7 +28,7 @@ function withVirtualMacs(role: WriterRole, context: SectionContext): WriterRole 
   return { ...role, addresses };
 }
 
-/** Adds the virtual MACs, and tells the holders which addresses to check with their router. */
+/** Adds the virtual MACs, and the addresses that holders check with their router. */
 export function withRouterSettings(
   section: WriterRolesSection,
   context: SectionContext,
