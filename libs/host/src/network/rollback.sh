@@ -1,5 +1,5 @@
 # Rolls a network change back if the agent has died or hangs. Its arguments are the seconds to wait, the file of the
-# pending change, that file's name during a rollback, and the commands for ip(8). A confirmation renames the same file,
+# pending change, that file's name during a rollback, and the command to run. A confirmation renames the same file,
 # so only one of the two can succeed.
 #
 # directorate-agent writes a copy of this file to the node, and overwrites changes to that copy.
@@ -10,5 +10,7 @@ while [ "$left" -gt 0 ]; do
   left=$((left - 1))
 done
 mv "$2" "$3" || exit 0
-ip -force -batch "$4"
-rm -f "$3"
+rolling_back=$3
+shift 3
+"$@"
+rm -f "$rolling_back"

@@ -1,9 +1,10 @@
 import { readdir } from 'node:fs/promises';
 import { z } from 'zod';
 import { id, instant, type NetworkSettings, networkSettings } from '#libs/contracts';
-import { type BackgroundProcesses, ROLLBACK_SCRIPT } from '#libs/host';
+import type { BackgroundProcesses } from '#libs/host';
 import { NO_NETWORK_SETTINGS } from '#libs/net';
 import { isMissing, type StateDirectory } from '../../shared/state-directory.js';
+import { pendingFile, ROLLING_BACK, startRollbackTimer } from './rollback-timer.js';
 
 const storedChange = z.object({
   id,
@@ -17,12 +18,7 @@ const storedChange = z.object({
 export type StoredChange = z.infer<typeof storedChange>;
 
 const CONFIRMED = 'confirmed.json';
-const ROLLING_BACK = 'rolling-back.json';
-const [SCRIPT, UNDO] = ['roll-back.sh', 'undo.batch'];
-/** The name is unique, so that the timer of an earlier change cannot roll a later one back. */
-const pendingFile = (change: StoredChange): string => `pending-${change.id}.json`;
-/** The timer waits this much longer than the agent. */
-const GRACE_SECONDS = 5;
+const UNDO = 'undo.batch';
 
 /** Stores a node's network settings. A pending change is one file, and a single rename decides its outcome. */
 export class SettingsFiles {
@@ -47,19 +43,10 @@ export class SettingsFiles {
   async begin(change: StoredChange, seconds: number): Promise<void> {
     const { directory } = this;
     await directory.prepare();
-    await directory.write(SCRIPT, ROLLBACK_SCRIPT);
     await directory.write(UNDO, `${change.undo.join('\n')}\n`);
     await directory.write(pendingFile(change), JSON.stringify(change));
-    const files = [pendingFile(change), ROLLING_BACK, UNDO].map((name) => directory.pathOf(name));
-    await this.processes.start({
-      program: '/bin/sh',
-      args: [directory.pathOf(SCRIPT), String(seconds + GRACE_SECONDS), ...files],
-      env: {},
-      cwd: '/',
-      logFile: directory.pathOf('roll-back.log'),
-      marker: `network-rollback-${change.id}`,
-      unit: { name: 'network-rollback', stopTimeoutSeconds: 5 },
-    });
+    const command = ['ip', '-force', '-batch', directory.pathOf(UNDO)];
+    await startRollbackTimer(directory, this.processes, { name: 'network-rollback', id: change.id, seconds, command });
   }
 
   async isPending(change: StoredChange): Promise<boolean> {
