@@ -161,6 +161,13 @@ export const DATABASES = [
   },
 ];
 
+/** What the specs of the firewall need. They unpack ufw and firewalld themselves, and run them in namespaces. */
+export const FIREWALLS = [
+  SSH_SERVER,
+  { package: 'dbus', anyOf: ['/usr/share/dbus-1/system.conf'] },
+  ...['dbus', 'gi'].map((name) => ({ package: `python3-${name}`, anyOf: [`/usr/lib/python3/dist-packages/${name}`] })),
+];
+
 /** The third-party modem driver, for the modem specs. */
 export const MODEMS = [{ package: 'gammu-smsd', anyOf: ['/usr/bin/gammu-smsd'] }];
 

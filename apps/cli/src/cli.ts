@@ -22,6 +22,7 @@ import { addHelpers } from './commands/helpers.js';
 import { addLogin } from './commands/access/login.js';
 import { addImports } from './commands/load-balancing/imports.js';
 import { addManager } from './commands/administration/manager.js';
+import { addFirewall } from './commands/nodes/firewall.js';
 import { addMaintenance } from './commands/nodes/maintenance.js';
 import { addNodes } from './commands/nodes/nodes.js';
 import { addOperations } from './commands/changes/operations.js';
@@ -100,6 +101,7 @@ export function buildCli(world: CliWorld): Command {
   addManager(program, sessionOf);
   addNodes(program, sessionOf);
   addMaintenance(program, sessionOf);
+  addFirewall(program, sessionOf, world.prompt);
   addRolling(program, sessionOf);
   addCommands(program, sessionOf);
 

@@ -117,6 +117,7 @@ it('reconciles forwarding before addresses, data before roles, and writers befor
   expect(agent['parts'].reconciler['options'].parts.map(({ name }) => name)).toEqual([
     'packet filter of the rehearsal',
     'overlay network',
+    'firewall',
     'shutdown of failover between directors',
     'IPVS settings',
     'service watches',

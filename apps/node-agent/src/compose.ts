@@ -27,6 +27,7 @@ import { RECONCILE_INTERVAL_MS } from './machine-state/pace.js';
 import { Reconciler } from './machine-state/reconciler.js';
 import { mailFeature } from './mail/mail.feature.js';
 import { managerWatchdogFeature } from './monitoring/manager-watchdog/manager-watchdog.feature.js';
+import { firewallFeature } from './network/firewall/firewall.feature.js';
 import { networkFeature } from './network/network.feature.js';
 import { overlayFeature } from './network/overlay/overlay.feature.js';
 import { composeJoin } from './nodes/join/compose-join.js';
@@ -65,6 +66,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     isClusterAddress: (device, address): boolean => isClusterAddress(features, device, address),
     onRemoved: () => queue.reconnect('the overlay network was removed'),
   });
+  const firewall = firewallFeature(context, queue);
   const loadBalancing = loadBalancingFeature(context, network.exports);
   const storage = storageFeature(context, { backups: () => backups.exports.storeBackups });
   const databases = databasesFeature(context, { backups: () => backups.exports.databaseBackups });
@@ -90,6 +92,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
   const features = [
     network,
     overlay,
+    firewall,
     loadBalancing,
     storage,
     databases,
@@ -116,6 +119,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
 
   return {
     features,
+    firewall: firewall.exports,
     loadBalancing: loadBalancing.exports,
     storage: storage.exports,
     redundancy: redundancy.exports,
@@ -135,10 +139,8 @@ export async function composeAgent(agentContext: AgentContext): Promise<Agent> {
   const { identity, renewal, copyCheck, documents, journal, outbox, clock, log, wakeReporter } = context;
   const queue = composeQueue(context, (job) => executor.execute(job));
   const isConnected = (): boolean => queue.status().isConnected;
-  const { features, loadBalancing, storage, redundancy, sites, siteLogs, services, watchdog } = await composeFeatures(
-    context,
-    queue,
-  );
+  const { features, firewall, loadBalancing, storage, redundancy, sites, siteLogs, services, watchdog } =
+    await composeFeatures(context, queue);
 
   const reconciler = new Reconciler({
     documents: {
@@ -209,6 +211,6 @@ export async function composeAgent(agentContext: AgentContext): Promise<Agent> {
   const listeners = new Listeners(log);
   const core = { features, reconciler, programUpdates, leaveCluster, queue, listeners };
   const shutdown = new NodeShutdown(shutdownStages(core), clock, log);
-  const control = composeControl(context, { ...core, services, storage, redundancy, leaveRequest, shutdown });
+  const control = composeControl(context, { ...core, firewall, services, storage, redundancy, leaveRequest, shutdown });
   return new Agent({ ...context, ...core, executor, reporter, joinServer, page, control });
 }

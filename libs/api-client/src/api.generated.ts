@@ -4527,6 +4527,114 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/firewalls": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the firewalls. */
+        get: operations["firewalls.list"];
+        put?: never;
+        /** Adds a firewall. */
+        post: operations["firewalls.create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/firewalls/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows a firewall. */
+        get: operations["firewalls.get"];
+        put?: never;
+        post?: never;
+        /** Deletes a firewall. */
+        delete: operations["firewalls.remove"];
+        options?: never;
+        head?: never;
+        /** Changes a firewall. */
+        patch: operations["firewalls.patch"];
+        trace?: never;
+    };
+    "/api/v1/firewall-rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the firewall rules. */
+        get: operations["firewallRules.list"];
+        put?: never;
+        /** Adds a firewall rule. */
+        post: operations["firewallRules.create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/firewall-rules/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows a firewall rule. */
+        get: operations["firewallRules.get"];
+        put?: never;
+        post?: never;
+        /** Deletes a firewall rule. */
+        delete: operations["firewallRules.remove"];
+        options?: never;
+        head?: never;
+        /** Changes a firewall rule. */
+        patch: operations["firewallRules.patch"];
+        trace?: never;
+    };
+    "/api/v1/firewall-status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows the state of each node's firewall, and the traffic that the node must accept. */
+        get: operations["firewallStatus.get"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/firewall-checks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Asks each node which listening programs the firewall cuts off, and which rules its ufw or firewalld lacks. */
+        post: operations["firewallStatus.check"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/backup-destination": {
         parameters: {
             query?: never;
@@ -9959,7 +10067,7 @@ export interface components {
             reason: string | null;
         };
         /** @enum {string} */
-        ConfigurationType: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair";
+        ConfigurationType: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
         ConfigurationObjectView: {
             type: components["schemas"]["ConfigurationType"];
             /** @example shop */
@@ -10151,7 +10259,7 @@ export interface components {
         /** @enum {string} */
         ChangeSetAction: "create" | "update" | "delete";
         /** @enum {string} */
-        ChangeSetResource: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair";
+        ChangeSetResource: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
         ChangeSetItemView: {
             action: components["schemas"]["ChangeSetAction"];
             resource: components["schemas"]["ChangeSetResource"];
@@ -11344,7 +11452,7 @@ export interface components {
             subject: components["schemas"]["SubjectView"];
         };
         /** @enum {string} */
-        EventSubjectType: "node" | "manager" | "writer-role" | "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair";
+        EventSubjectType: "node" | "manager" | "writer-role" | "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
         /**
          * @description `ready`: the manager has an account with the CA. `failing`: the CA is unreachable or refuses the account.
          * @enum {string}
@@ -12386,6 +12494,160 @@ export interface components {
              */
             minutes?: number;
         };
+        FirewallView: {
+            /**
+             * @description ULID
+             * @example 01J9Z3N8Q4W7Y2T5R6V0X1B3C5
+             */
+            id: string;
+            /**
+             * @description Increases with each change. The ETag is this number in quotes.
+             * @example 3
+             */
+            revision: number;
+            /** @example shop */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags: string[];
+            spec: components["schemas"]["Firewall"];
+            /** Format: date-time */
+            createdAt: string;
+            /** Format: date-time */
+            updatedAt: string;
+        };
+        CreateFirewall: {
+            /** @example cluster */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec: components["schemas"]["FirewallSpec"];
+        };
+        PatchFirewall: {
+            /** @example cluster */
+            name?: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec?: components["schemas"]["FirewallSpec"];
+        };
+        FirewallRuleView: {
+            /**
+             * @description ULID
+             * @example 01J9Z3N8Q4W7Y2T5R6V0X1B3C5
+             */
+            id: string;
+            /**
+             * @description Increases with each change. The ETag is this number in quotes.
+             * @example 3
+             */
+            revision: number;
+            /** @example shop */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags: string[];
+            spec: components["schemas"]["FirewallRule"];
+            /** Format: date-time */
+            createdAt: string;
+            /** Format: date-time */
+            updatedAt: string;
+        };
+        CreateFirewallRule: {
+            /** @example node-exporter */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec: components["schemas"]["FirewallRuleSpec"];
+        };
+        PatchFirewallRule: {
+            /** @example node-exporter */
+            name?: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec?: components["schemas"]["FirewallRuleSpec"];
+        };
+        /** @enum {string} */
+        FirewallState: "off" | "on" | "unconfirmed" | "applying" | "rolled-back" | "suspended" | "failed" | "unknown";
+        /** @enum {string} */
+        FirewallAction: "allow" | "block";
+        TrafficRuleView: {
+            /** @example NFS */
+            purpose: string;
+            action: components["schemas"]["FirewallAction"];
+            /**
+             * @example [
+             *       "tcp/2049"
+             *     ]
+             */
+            ports: string[];
+            /** @description Addresses, networks or the word `members`. Empty means anyone. */
+            sources: string[];
+            /** @description Empty means every address of the node. */
+            destinations: string[];
+            interface: string | null;
+        };
+        NodeFirewallView: {
+            state: components["schemas"]["FirewallState"];
+            /** @description Why the node's firewall is not as configured. */
+            reason: string | null;
+            /** @description The rules that the node has, or would have with the firewall on. SSH is listed only while it is on. */
+            rules: components["schemas"]["TrafficRuleView"][];
+            nodeId: string;
+            name: string;
+        };
+        FirewallStatusView: {
+            /** @description The revision that is rolled back at `confirmBy` unless it is confirmed. */
+            unconfirmedRevision: number | null;
+            /** Format: date-time */
+            confirmBy: string | null;
+            /** @description The addresses and networks for which the source `members` stands. */
+            members: string[];
+            nodes: components["schemas"]["NodeFirewallView"][];
+            enabled: boolean;
+        };
+        CutOffListenerView: {
+            port: number;
+            program: string;
+            protocol: string;
+            address: string;
+            isOpenToMembers: boolean;
+        };
+        NodeFirewallCheckView: {
+            /** @description Why the node could not be checked. Its lists are then empty. */
+            error: string | null;
+            sshPorts: number[];
+            /** @description The listening programs that the firewall cuts off. */
+            cutOff: components["schemas"]["CutOffListenerView"][];
+            /** @description The commands that add what an active ufw or firewalld lacks. The node wrote them, so read them first. */
+            missingCommands: string[];
+            nodeId: string;
+            name: string;
+        };
+        FirewallCheckView: {
+            nodes: components["schemas"]["NodeFirewallCheckView"][];
+        };
         BackupCoverageView: {
             /**
              * @description What is backed up. A store includes the mail of its sites.
@@ -12490,7 +12752,7 @@ export interface components {
             discardDamaged?: boolean;
         };
         /** @enum {string} */
-        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "network.change" | "network.confirm" | "network.undo" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "database.site-dump" | "database.guard-import" | "cpanel.examine" | "cpanel.import" | "mail.list-queue" | "mail.change-queue" | "mail.trace" | "mail.test" | "mail.examine-cpanel" | "mail.import-cpanel" | "backup.test" | "backup.run" | "backup.list" | "backup.browse" | "backup.create" | "backup.restore" | "backup.verify" | "backup.status" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
+        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "network.change" | "network.confirm" | "network.undo" | "firewall.examine" | "firewall.admit" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "database.site-dump" | "database.guard-import" | "cpanel.examine" | "cpanel.import" | "mail.list-queue" | "mail.change-queue" | "mail.trace" | "mail.test" | "mail.examine-cpanel" | "mail.import-cpanel" | "backup.test" | "backup.run" | "backup.list" | "backup.browse" | "backup.create" | "backup.restore" | "backup.verify" | "backup.status" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
         CommandSpecView: {
             type: components["schemas"]["CommandType"];
             /** @description The command's payload. It is null when commands are listed; fetch a single command to see it. */
@@ -13722,6 +13984,80 @@ export interface components {
             transport?: ("unicast" | "multicast") | null;
             usesVirtualMac?: boolean;
             checksRouter?: boolean;
+        };
+        Firewall: {
+            /** @description Whether the nodes drop incoming traffic that no rule accepts. */
+            enabled: boolean;
+            /** @description The addresses and networks that may reach the panel and the API, besides the members. Empty means anyone. */
+            panelSources: string[];
+            /** @description Further addresses and networks that count as members, such as a NAT router between nodes. */
+            memberNetworks: string[];
+        };
+        FirewallRule: {
+            /**
+             * @description An allow rule wins over a block rule. SSH and members are never blocked.
+             * @enum {string}
+             */
+            action: "allow" | "block";
+            /** @description Such as tcp/9100 or udp/60000-61000, a protocol such as gre or esp, or the word all. */
+            ports: string[];
+            /** @description Addresses, networks, or the word members. Empty means anyone. */
+            sources: string[];
+            /** @description The rule applies to the nodes with one of these roles. Empty means all nodes. */
+            roles: string[];
+            /** @description The incoming interface, which may end with *. Empty means all interfaces. */
+            interface: string;
+        };
+        FirewallRuleSpec: {
+            /**
+             * @description An allow rule wins over a block rule. SSH and members are never blocked. The default is "allow".
+             * @enum {string}
+             */
+            action?: "allow" | "block";
+            /**
+             * @description Such as tcp/9100 or udp/60000-61000, a protocol such as gre or esp, or the word all. Required for a new object.
+             * @example [
+             *       "tcp/9100"
+             *     ]
+             */
+            ports?: string[];
+            /**
+             * @description Addresses, networks, or the word members. Empty means anyone. The default is [].
+             * @example [
+             *       "198.51.100.7"
+             *     ]
+             */
+            sources?: ("members" | ((string) | string))[];
+            /**
+             * @description The rule applies to the nodes with one of these roles. Empty means all nodes. The default is [].
+             * @example [
+             *       "app-server"
+             *     ]
+             */
+            roles?: ("manager" | "director" | "app-server" | "sms" | "standby" | "storage" | "witness" | "dns" | "mail")[];
+            /**
+             * @description The incoming interface, which may end with *. Empty means all interfaces. The default is "".
+             * @example docker0
+             */
+            interface?: string | "";
+        };
+        FirewallSpec: {
+            /** @description Whether the nodes drop incoming traffic that no rule accepts. The default is true. */
+            enabled?: boolean;
+            /**
+             * @description The addresses and networks that may reach the panel and the API, besides the members. Empty means anyone. The default is [].
+             * @example [
+             *       "198.51.100.0/24"
+             *     ]
+             */
+            panelSources?: ((string) | string)[];
+            /**
+             * @description Further addresses and networks that count as members, such as a NAT router between nodes. The default is [].
+             * @example [
+             *       "10.0.0.0/24"
+             *     ]
+             */
+            memberNetworks?: ((string) | string)[];
         };
         HealthCheck: {
             /** @constant */
@@ -42879,6 +43215,939 @@ export interface operations {
             403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "firewalls.list": {
+        parameters: {
+            query?: {
+                /** @description The maximum number of items to return, up to 500. */
+                limit?: number;
+                /** @description `<attribute>:asc` or `<attribute>:desc`. */
+                sort?: string;
+                /** @description Objects whose name contains this text. */
+                q?: string;
+                /** @description Objects that have all of these tags. */
+                tags?: string;
+                /** @description Objects that have at least one of these tags. */
+                "tags-any"?: string;
+                /** @description Objects that have none of these tags. */
+                "not-tags"?: string;
+                /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
+                cursor?: string;
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of objects. The Link header points to the next and previous pages. */
+            200: {
+                headers: {
+                    /** @description rel="next" and rel="prev" (RFC 8288). */
+                    Link?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["FirewallView"][];
+                        page: components["schemas"]["PageLinks"];
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInput"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "firewalls.create": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateFirewall"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Finished within `Prefer: wait`. */
+            201: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgressOrNameTaken"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "firewalls.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FirewallView"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "firewalls.remove": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "firewalls.patch": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PatchFirewall"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrNameTaken"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "firewallRules.list": {
+        parameters: {
+            query?: {
+                /** @description The maximum number of items to return, up to 500. */
+                limit?: number;
+                /** @description `<attribute>:asc` or `<attribute>:desc`. */
+                sort?: string;
+                /** @description Objects whose name contains this text. */
+                q?: string;
+                /** @description Objects that have all of these tags. */
+                tags?: string;
+                /** @description Objects that have at least one of these tags. */
+                "tags-any"?: string;
+                /** @description Objects that have none of these tags. */
+                "not-tags"?: string;
+                /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
+                cursor?: string;
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of objects. The Link header points to the next and previous pages. */
+            200: {
+                headers: {
+                    /** @description rel="next" and rel="prev" (RFC 8288). */
+                    Link?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["FirewallRuleView"][];
+                        page: components["schemas"]["PageLinks"];
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInput"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "firewallRules.create": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateFirewallRule"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallRuleView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Finished within `Prefer: wait`. */
+            201: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallRuleView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallRuleView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgressOrNameTaken"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "firewallRules.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FirewallRuleView"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "firewallRules.remove": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallRuleView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallRuleView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "firewallRules.patch": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PatchFirewallRule"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallRuleView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["FirewallRuleView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrNameTaken"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "firewallStatus.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FirewallStatusView"];
+                };
+            };
+        };
+    };
+    "firewallStatus.check": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FirewallCheckView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];

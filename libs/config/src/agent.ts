@@ -24,6 +24,8 @@ export interface AgentConfig {
   readonly addresses: readonly string[];
   /** Port of the local page on 127.0.0.1; 0 disables it. */
   readonly pagePort: number;
+  /** Keeps the cluster's firewall off on this node. */
+  readonly isFirewallSuspended: boolean;
   /** Directory with the service catalogue, written by the node's admin. Null if there is none. */
   readonly servicesDir: string | null;
   /**
@@ -94,6 +96,7 @@ const agentEnvironment = z
     DIRECTORATE_AGENT_MANAGER_SETTINGS: absolutePath.default('/etc/directorate/manager.env'),
     DIRECTORATE_AGENT_DEVICE: device.nullable().default(null),
     DIRECTORATE_AGENT_IPVS_DRIVER: z.enum(IPVS_DRIVERS, `must be ${IPVS_DRIVERS.join(' or ')}`).default('netlink'),
+    DIRECTORATE_AGENT_FIREWALL: z.enum(['on', 'off'], 'must be on or off').default('on'),
     DIRECTORATE_AGENT_WATCHDOG: absolutePath.default('/dev/watchdog'),
     DIRECTORATE_AGENT_BACKUP_TO: parsed(parseBackupPlace).nullable().default(null),
     DIRECTORATE_AGENT_BACKUP_PASSWORD_FILE: absolutePath.default('/etc/directorate/backup-password'),
@@ -119,6 +122,7 @@ const agentEnvironment = z
     managerSettingsFile: env.DIRECTORATE_AGENT_MANAGER_SETTINGS,
     device: env.DIRECTORATE_AGENT_DEVICE,
     ipvsDriver: env.DIRECTORATE_AGENT_IPVS_DRIVER,
+    isFirewallSuspended: env.DIRECTORATE_AGENT_FIREWALL === 'off',
     watchdogPath: env.DIRECTORATE_AGENT_WATCHDOG,
     backup: {
       to: env.DIRECTORATE_AGENT_BACKUP_TO,

@@ -5,6 +5,7 @@ export const MACHINE_PARTS = [
   'rehearsal',
   'overlay',
   'overlay-removal',
+  'firewall',
   'service-watches',
   'ipvs-settings',
   'network',

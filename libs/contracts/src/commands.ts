@@ -15,6 +15,7 @@ import { htaccessQuestion } from './htaccess.js';
 import { importQuestion, siteImport } from './site-import.js';
 import { device, id, instant, ip, line, name, port, virtualServiceKey } from './values.js';
 import { wordpressInstallation } from './wordpress.js';
+import { firewallAddress, firewallQuestion } from './firewall.js';
 
 /** Where the manager can be reached, preferred address first. Both TCP ports use TLS under the cluster's CA. */
 export const managerEndpoints = z.strictObject({
@@ -76,6 +77,10 @@ export const commandPayloads = {
   'network.confirm': z.strictObject({}),
   /** Roll the pending network change back now. Never repeated after an interruption. */
   'network.undo': z.strictObject({}),
+  /** Compare the node's listeners, and its ufw or firewalld, with a plan. Repeatable. */
+  'firewall.examine': firewallQuestion,
+  /** Let a joining host reach the TLS ports for a few minutes. Repeatable. */
+  'firewall.admit': z.object({ addresses: z.array(firewallAddress).max(64) }),
   /** Report whether the node could join a manager pair. Repeatable. Needs the `managerPair` section. */
   'manager-pair.examine': z.strictObject({}),
   /** Query the other voter's fence device for its power state. Repeatable. Needs the `partnership` section. */
@@ -280,3 +285,7 @@ export const COMMAND_QUEUE = 'commands';
 export const redisPrefix = (machineId: string): string => `directorate:m:${machineId}`;
 /** BullMQ job name for every command; the type is inside the envelope. */
 export const COMMAND_JOB = 'command';
+
+/** The Redis key in which the manager answers a node's `firewallPlanRequest`. */
+export const firewallPlanKey = (machineId: string, requestId: string): string =>
+  `${redisPrefix(machineId)}:firewall:${requestId}`;

@@ -8,6 +8,9 @@ export const connectionTimeouts = z.strictObject({
   udpSeconds: z.int().min(1).max(2_147_483).nullable().default(null),
 });
 
+/** The kernel's default UDP port for connection sync. The agents of directors also talk to each other on it. */
+export const CONNECTION_SYNC_PORT = 8848;
+
 /** A connection sync daemon; see ipvsadm(8) `--start-daemon`. */
 export const syncDaemon = z.strictObject({
   state: z.enum(['master', 'backup']),
@@ -17,7 +20,7 @@ export const syncDaemon = z.strictObject({
   maxLength: z.int().min(1).max(65_507).nullable().default(null),
   interface: device,
   group: ip.nullable().default(null),
-  port: port.min(1).default(8848),
+  port: port.min(1).default(CONNECTION_SYNC_PORT),
   ttl: z.int().min(1).max(255).default(1),
 });
 

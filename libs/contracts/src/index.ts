@@ -20,6 +20,7 @@ export * from './database-standby.js';
 export * from './databases.js';
 export * from './director-settings.js';
 export * from './failover.js';
+export * from './firewall.js';
 export * from './redundancy/arbiter.js';
 export * from './redundancy/manager-pair.js';
 export * from './redundancy/partnership.js';

@@ -5,6 +5,7 @@ import { cronRunReport } from './cron.js';
 import { observedDatabaseServer } from './databases.js';
 import { kernelSettings, syncDaemon } from './director-settings.js';
 import { observedFailover } from './failover.js';
+import { observedFirewall } from './firewall.js';
 import { etcdVersion, observedArbiter } from './redundancy/arbiter.js';
 import { observedManagerPair } from './redundancy/manager-pair.js';
 import { observedStandbyData } from './redundancy/standby-data.js';
@@ -248,6 +249,10 @@ export const machineReport = z.object({
   networkSettings: observedNetworkSettings.optional(),
   /** Sent only while the node is in the overlay network. */
   overlay: observedOverlay.optional(),
+  /** Sent only while the document has the section of the same name. */
+  firewall: observedFirewall.optional(),
+  /** Set while `directorate-agent doctor` waits for the node's firewall plan. */
+  firewallPlanRequest: id.optional(),
   /** Whether drbd-utils is installed. */
   hasDrbd: z.boolean().optional(),
   /** Each `NodeAbility` that the agent has on this host. Agents of releases 0.1 and 0.2 omit it. */

@@ -6,6 +6,7 @@ import { challengesSection } from './challenges.js';
 import { databaseServer, databaseSocket } from './databases.js';
 import { dnsSection } from './dns.js';
 import { failoverSection } from './failover.js';
+import { firewallSection } from './firewall.js';
 import { mailSection, singleMailSection } from './mail.js';
 import { managerWatchdogSection } from './manager-watchdog.js';
 import { arbiterSection } from './redundancy/arbiter.js';
@@ -38,6 +39,8 @@ export const documentSections = z.object({
   rehearsal: z.literal(true).optional(),
   /** The cluster's own encrypted network. */
   overlay: overlaySection.optional(),
+  /** Present while the firewall is on. An agent that knows this section also knows the commands `firewall.*`. */
+  firewall: firewallSection.optional(),
   /** The stores that this node hosts for others. */
   stores: z.array(keptStore).max(64).optional(),
   /** The store that this node replicates with another node. */
@@ -107,6 +110,7 @@ export type DocumentSections = z.infer<typeof documentSections>;
 export const SECTION_TITLES: Readonly<Record<string, string>> = {
   rehearsal: 'rehearsal of a recovery',
   overlay: 'overlay network',
+  firewall: 'firewall',
   stores: 'hosted stores',
   storeReplica: 'replicated store',
   mounts: 'shared storage',

@@ -4,6 +4,7 @@ import { certificateAuthority } from './descriptors/certificate-authority.js';
 import { cronJob } from './descriptors/cron-job.js';
 import { database, databaseService, databaseUser } from './descriptors/databases.js';
 import { dnsService, dnsZone } from './descriptors/dns.js';
+import { firewall, firewallRule } from './descriptors/firewall.js';
 import { site, store } from './descriptors/hosting.js';
 import { address, directorSettings, policy, realServer, virtualService } from './descriptors/load-balancing.js';
 import { mailRelay } from './descriptors/mail-relay.js';
@@ -62,6 +63,8 @@ const ALL = [
   redundancy,
   redundancyGroup,
   smsPair,
+  firewallRule,
+  firewall,
 ] as const;
 
 export type KindType = (typeof ALL)[number]['type'];

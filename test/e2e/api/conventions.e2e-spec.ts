@@ -117,6 +117,8 @@ beforeAll(async () => {
   const external = { kind: 'external', servers: ['10.77.0.30'], path: '/export/sites' };
   const unusedCa = { directoryUrl: 'https://127.0.0.1:1/directory', enabled: false };
   const authority = await idOf('/certificate-authorities', { name: 'unused', spec: unusedCa });
+  const firewall = await idOf('/firewalls', { name: 'cluster', spec: { enabled: false } });
+  const firewallRule = await idOf('/firewall-rules', { name: 'metrics', spec: { ports: ['tcp/9100'] } });
   const serviceDomain = await idOf('/service-domains', { name: 'panel', spec: { domain: 'panel.example' } });
   const store = await idOf('/stores', { name: 'main', spec: external });
   const site = await idOf('/sites', { spec: { domains: ['shop.example'] } });
@@ -247,6 +249,10 @@ beforeAll(async () => {
     'DELETE /redundancy-groups/{id}': [`/redundancy-groups/${GROUP}`],
     'PATCH /certificate-authorities/{id}': [`/certificate-authorities/${authority}`, { tags: ['a'] }],
     'DELETE /certificate-authorities/{id}': [`/certificate-authorities/${authority}`],
+    'PATCH /firewalls/{id}': [`/firewalls/${firewall}`, { tags: ['a'] }],
+    'DELETE /firewalls/{id}': [`/firewalls/${firewall}`],
+    'PATCH /firewall-rules/{id}': [`/firewall-rules/${firewallRule}`, { tags: ['a'] }],
+    'DELETE /firewall-rules/{id}': [`/firewall-rules/${firewallRule}`],
     'PATCH /service-domains/{id}': [`/service-domains/${serviceDomain}`, { tags: ['a'] }],
     'DELETE /service-domains/{id}': [`/service-domains/${serviceDomain}`],
     'PATCH /stores/{id}': [`/stores/${store}`, { tags: ['a'] }],

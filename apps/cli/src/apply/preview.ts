@@ -141,6 +141,7 @@ export type SetAnswer = {
   readonly object: Schemas['AppliedChangeSetView'] | null;
   readonly plan: readonly Schemas['MachinePlanView'][] | null;
   readonly impact: Schemas['ImpactView'] | null;
+  readonly hint?: string;
   readonly revision: number | null;
 };
 

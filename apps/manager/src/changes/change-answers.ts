@@ -36,6 +36,11 @@ export interface AnswerTerms<T, V> {
 
 const RETRY_SECONDS = '1';
 
+function describeTrial({ trialSeconds, revision }: ChangeResult<unknown>): string | null {
+  if (trialSeconds === undefined) return null;
+  return `This change could lock you out, so it is rolled back in ${trialSeconds} s unless you confirm it: in the panel, or with "directorate revisions confirm ${revision}".`;
+}
+
 /** Sets the status and headers that show whether the operation finished within the wait, and where to poll if not. */
 export function announceOperation(
   reply: FastifyReply,
@@ -64,7 +69,7 @@ export class ChangeAnswers {
   ): Promise<OperationAnswer<V>> {
     void reply.header('x-changed', String(result.isChanged));
     const { operation, revision, isChanged: changed } = result;
-    const advice = (await terms.hint?.(result.object)) ?? null;
+    const advice = describeTrial(result) ?? (await terms.hint?.(result.object)) ?? null;
     const hint = advice === null ? {} : { hint: advice };
     const impact = result.impact === null ? null : toImpactView(result.impact);
     if (operation === null) {

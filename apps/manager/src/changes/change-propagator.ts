@@ -10,6 +10,7 @@ import type { Change } from './change.js';
 import { ChangeControl } from './control/change-control.js';
 import type { Impact } from './impact.js';
 import { ImpactReader } from './impact-reader.js';
+import { LockoutControl } from './control/lockout-control.js';
 
 /** A change without its `work` function. */
 export type ChangeFrame = Omit<Change<unknown>, 'work'>;
@@ -26,6 +27,8 @@ export interface Propagated {
   readonly revision: number | null;
   /** IP addresses that no node of the cluster had before. */
   readonly claims: readonly Claim[];
+  /** Set if the change could lock the admin out. It is rolled back after this time unless it is confirmed. */
+  readonly trialSeconds?: number | undefined;
 }
 
 /**
@@ -39,9 +42,12 @@ export class ChangePropagator {
     private readonly publisher: MachineStatePublisher,
     private readonly impacts: ImpactReader,
     private readonly control: ChangeControl,
+    private readonly lockout: LockoutControl,
   ) {}
 
-  async propagate(tx: EntityManager, frame: ChangeFrame, subject: OperationSubject): Promise<Propagated> {
+  async propagate(tx: EntityManager, asked: ChangeFrame, subject: OperationSubject): Promise<Propagated> {
+    const trialSeconds = await this.lockout.findDeadline(tx, asked, subject);
+    const frame = trialSeconds === undefined ? asked : { ...asked, confirmWithinSeconds: trialSeconds };
     if (frame.dryRun) {
       const plan = await this.publisher.preview(tx);
       const ends = endsOf(plan);
@@ -50,13 +56,15 @@ export class ChangePropagator {
       return { operation: null, plan, impact, revision: null, claims: claimsIn(ends) };
     }
     const id = frame.operationId ?? (await this.begin(tx, frame, subject));
+    if (trialSeconds !== undefined) await this.lockout.startTrial(tx, id, trialSeconds);
     const published = await this.publisher.publish(tx, id);
     const announced = (await frame.announce?.(tx, id)) ?? 0;
     const impact = this.impacts.computeImpact(published);
     await this.control.guard(tx, frame, impact, id);
     const revision = await this.control.begin(tx, frame, id, impact);
     if (frame.operationId === undefined) await this.startApplyStep(tx, id, published.length + announced);
-    return { operation: await this.operations.get(id, tx), plan: null, impact, revision, claims: claimsIn(published) };
+    const operation = await this.operations.get(id, tx);
+    return { operation, plan: null, impact, revision, claims: claimsIn(published), trialSeconds };
   }
 
   private async begin(tx: EntityManager, frame: ChangeFrame, subject: OperationSubject): Promise<string> {

@@ -17,6 +17,7 @@ import { HealthBefore } from './control/health-before.js';
 import { ImpactReader } from './impact-reader.js';
 import { ConfigurationKinds } from './kinds/configuration-kinds.js';
 import { RunningChanges } from './running-changes.js';
+import { LockoutControl } from './control/lockout-control.js';
 
 @Module({
   imports: [
@@ -31,6 +32,7 @@ import { RunningChanges } from './running-changes.js';
   ],
   controllers: [ChangeControlController],
   providers: [
+    LockoutControl,
     ChangesService,
     ConfigurationKinds,
     ChangeAnswers,
@@ -41,6 +43,6 @@ import { RunningChanges } from './running-changes.js';
     HealthBefore,
     RunningChanges,
   ],
-  exports: [ChangesService, ConfigurationKinds, ChangeAnswers, ChangeControl, RunningChanges],
+  exports: [LockoutControl, ChangesService, ConfigurationKinds, ChangeAnswers, ChangeControl, RunningChanges],
 })
 export class ChangesModule {}

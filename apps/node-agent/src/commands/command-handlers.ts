@@ -34,6 +34,8 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'network.change': false,
   'network.confirm': false,
   'network.undo': false,
+  'firewall.examine': true,
+  'firewall.admit': true,
   'manager-pair.examine': true,
   'fence.test': true,
   'identity-data.sync': true,

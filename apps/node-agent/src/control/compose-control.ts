@@ -10,6 +10,7 @@ import { type ControlActions, ControlServer } from './control-server.js';
 
 interface ControlParts extends Pick<RunningParts, 'reconciler' | 'queue' | 'services' | 'storage' | 'listeners'> {
   readonly redundancy: Pick<Redundancy, 'describeLostMajority' | 'releaseAbandonedRoles' | 'voteAlone'>;
+  readonly firewall: Pick<ControlActions, 'requestFirewallPlan'>;
   readonly programUpdates: ProgramUpdates;
   readonly leaveCluster: LeaveCluster;
   readonly leaveRequest: LeaveRequest;
@@ -37,6 +38,7 @@ export function composeControl(context: CoreContext, parts: ControlParts): Contr
             .voteAlone()
             .then(() => null, messageOf)
             .then((refusal) => ({ refusal })),
+    requestFirewallPlan: () => parts.firewall.requestFirewallPlan(),
     prepareShutdown: () => shutdown.prepare(),
     leaveProgress: () => leaveRequest.progress(),
     stay: () => Promise.resolve({ requestId: leaveRequest.withdraw() }),

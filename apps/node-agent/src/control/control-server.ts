@@ -17,6 +17,8 @@ export interface ControlActions {
   voteAlone(): Promise<unknown>;
   /** Drains the node and hands its work over, because the host is shutting down. */
   prepareShutdown(): Promise<unknown>;
+  /** Asks the manager what this node must accept. Resolves to null if it does not answer. */
+  requestFirewallPlan(): Promise<unknown>;
 }
 
 /** sockaddr_un(7): a path of at most 107 bytes. */
@@ -88,6 +90,8 @@ export class ControlServer {
         return () => this.actions.stay();
       case 'POST /vote-alone':
         return () => this.actions.voteAlone();
+      case 'GET /firewall-plan':
+        return () => this.actions.requestFirewallPlan();
       case 'POST /shutdown':
         return () => this.actions.prepareShutdown();
       default:

@@ -43,6 +43,8 @@ class Rig {
     'network.change': () => Promise.resolve(null),
     'network.confirm': () => Promise.resolve(null),
     'network.undo': () => Promise.resolve(null),
+    'firewall.examine': () => Promise.resolve(null),
+    'firewall.admit': () => Promise.resolve(null),
     'manager-pair.examine': () => Promise.resolve(null),
     'identity-data.sync': () => Promise.resolve(null),
     'identity-data.accept': () => Promise.resolve(null),

@@ -6,6 +6,7 @@ export function agentConfigIn(base: string, port: number): AgentConfig {
   return {
     stateDir: join(base, 'state'),
     ipvsDriver: 'netlink',
+    isFirewallSuspended: false,
     watchdogPath: join(base, 'watchdog'),
     controlSocket: join(base, 'state', 'agent.sock'),
     roles: ['director'],

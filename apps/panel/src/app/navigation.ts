@@ -33,6 +33,7 @@ const NAVIGATION: readonly Group[] = [
     text: texts.nav.clustering,
     entries: [
       { to: '/nodes', text: texts.nav.nodes },
+      { to: '/firewall', text: texts.firewall.title },
       { to: '/services', text: texts.nav.loadBalancing },
       { to: '/imports', text: texts.imports.title },
       { to: '/policies', text: texts.nav.policies },

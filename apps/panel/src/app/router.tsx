@@ -78,6 +78,10 @@ const hosting = [
     lazyPage(() => import('../pages/sites/backups/cluster/backups.js'), 'BackupsPage'),
   ),
   page(
+    '/firewall',
+    lazyPage(() => import('../pages/nodes/firewall/firewall.js'), 'FirewallPage'),
+  ),
+  page(
     '/storage',
     lazyPage(() => import('../pages/storage/storage.js'), 'StoragePage'),
   ),

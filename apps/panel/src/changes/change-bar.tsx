@@ -46,12 +46,12 @@ function ToConfirm({ revision }: { revision: Revision }): ReactElement {
 /** The bar above every page that shows an unconfirmed change and the pending changes. */
 export function ChangeBar(): ReactElement | null {
   const { may } = useRight('services:write');
-  const [newest] = useRevisions(1).data?.items ?? [];
+  const [waiting] = useRevisions(1, 'unconfirmed').data?.items ?? [];
   const collecting = useCollecting();
   if (!may) return null;
   return (
     <div className="bars">
-      {newest?.state === 'unconfirmed' && <ToConfirm revision={newest} />}
+      {waiting !== undefined && <ToConfirm revision={waiting} />}
       <Suspense>{collecting !== null && <PendingChanges />}</Suspense>
     </div>
   );

@@ -7,10 +7,10 @@ export type Revision = Schemas['RevisionView'];
 
 const POLL_MS = 5_000;
 
-export const useRevisions = (limit: number): UseQueryResult<{ items: Revision[] }> =>
+export const useRevisions = (limit: number, state?: Revision['state']): UseQueryResult<{ items: Revision[] }> =>
   useQuery({
-    queryKey: ['revisions', limit],
-    queryFn: () => answerOf(api.GET('/api/v1/revisions', { params: { query: { limit } } })),
+    queryKey: ['revisions', limit, state],
+    queryFn: () => answerOf(api.GET('/api/v1/revisions', { params: { query: { limit, ...(state && { state }) } } })),
     refetchInterval: POLL_MS,
   });
 

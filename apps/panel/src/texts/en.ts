@@ -27,6 +27,7 @@ import { services } from './en/services.js';
 import { settings } from './en/settings.js';
 import { shared } from './en/shared.js';
 import { backups } from './en/backups.js';
+import { firewall } from './en/firewall.js';
 import { recovery } from './en/recovery.js';
 import { siteBackups } from './en/site-backups.js';
 import { siteImports } from './en/site-imports.js';
@@ -50,6 +51,7 @@ export const en = {
   ...changes,
   ...clustering,
   ...backups,
+  ...firewall,
   ...siteBackups,
   ...recovery,
   ...siteLogs,

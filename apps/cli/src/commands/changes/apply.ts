@@ -130,6 +130,7 @@ async function finish(
     { ...documentOf(preview, answer), operation },
     { changed: true, edits: edits.length, ...shown, ...(revision === null ? {} : { revision }) },
   );
+  if (answer?.hint !== undefined) session.printer.note(`→ ${answer.hint}`);
 }
 
 /** Builds the result for `-o json` and `-o yaml`. */

@@ -33,7 +33,8 @@ export class ChangeControl {
       throw new DomainError('forbidden', 'A customer cannot make a change that waits for confirmation.');
     if (terms.confirmBlastRadius === undefined) return;
     const waiting = await this.revisions.unconfirmed(tx);
-    if (waiting !== null) await this.assertUndisturbed(tx, waiting, terms, impact, operationId);
+    if (waiting !== null && waiting.operationId !== operationId)
+      await this.assertUndisturbed(tx, waiting, terms, impact, operationId);
     if (terms.confirmBlastRadius) return;
     const losing = impact.servers.filter(({ losesTraffic }) => losesTraffic).length;
     const enabled = (await this.settings.enabledServers(tx)) + losing;

@@ -21,6 +21,7 @@ const ASKED: readonly CommandType[] = [
   'network.change',
   'network.confirm',
   'network.undo',
+  'firewall.examine',
   'health.trial',
   'manager-pair.examine',
   'identity-data.sync',

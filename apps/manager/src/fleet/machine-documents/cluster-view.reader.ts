@@ -29,12 +29,15 @@ type MachineSectionsReader = (
   isPublished: boolean,
 ) => Promise<ReadonlyMap<string, MachineSections>>;
 
+type Completion = (tx: EntityManager, view: ClusterView) => Promise<ClusterView>;
+
 @Injectable()
 export class ClusterViewReader {
   readonly sectionSteps: SectionSteps = {};
   private readonly sections: Partial<SectionReaders> = {};
   private readonly machineSections: MachineSectionsReader[] = [];
   private readonly derivations: ((view: ClusterView) => ClusterView)[] = [];
+  private complete: Completion | undefined;
 
   constructor(
     private readonly machines: MachineRepository,
@@ -54,6 +57,11 @@ export class ClusterViewReader {
   /** Registers a function that adds to the view what follows from the rest of it, without reading anything. */
   contributeDerived(derive: (view: ClusterView) => ClusterView): void {
     this.derivations.push(derive);
+  }
+
+  /** Registers the one reader that needs everything that the others contribute. */
+  contributeLast(complete: Completion): void {
+    this.complete = complete;
   }
 
   /** Registers how a dry run describes the changes of a feature's sections. */
@@ -112,7 +120,8 @@ export class ClusterViewReader {
       movableAddresses: (await this.sections.movableAddresses?.(tx)) ?? [],
       sections: await readSections(context),
     };
-    return this.derivations.reduce((view, derive) => derive(view), applyBalancingSwitch(stored));
+    const derived = this.derivations.reduce((view, derive) => derive(view), applyBalancingSwitch(stored));
+    return this.complete?.(tx, derived) ?? derived;
   }
 
   private async sectionsOfMachines(

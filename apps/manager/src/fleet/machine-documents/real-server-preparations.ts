@@ -18,7 +18,7 @@ export interface Target {
 }
 
 /** Returns the virtual IPs of a service. A firewall mark may match any virtual IP of its address family. */
-function virtualIpsOf(service: ViewedVirtualService, view: ClusterView): readonly string[] {
+export function virtualIpsOf(service: ViewedVirtualService, view: ClusterView): readonly string[] {
   const named = virtualAddressesOf(service);
   if (named.length > 0) return named;
   const ofFamily = view.virtualIps.filter(({ address }) => isIPv6(address) === (familyOfKey(service.key) === 'ipv6'));

@@ -11,6 +11,7 @@ const drop = (): undefined => undefined;
 const RULES: { readonly [Name in keyof Sections]: Rule<Sections[Name]> } = {
   rehearsal: keep,
   overlay: drop,
+  firewall: keep,
   stores: (stores) => stores.filter(({ floatingAddress }) => floatingAddress === undefined),
   storeReplica: drop,
   mounts: (mounts) => mounts.filter(({ source }) => source.kind === 'own'),

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 const SOURCES = join(import.meta.dirname, '../..');
 const CLIENTS = [
   /^import \{[^}]*\b(connect|createConnection|request|get|createSocket)\b[^}]*\} from 'node:(net|tls|http[s2]?|dgram)'/m,
-  /^import \{[^}]*\b(deliver|post|visit|AcmeSession|fetchChallenge|EtcdLeaseStore)\b[^}]*\} from '#libs\//m,
+  /^import \{[^}]*\b(deliver|post|visit|AcmeSession|fetchChallenge|EtcdLeaseStore|sendKnock)\b[^}]*\} from '#libs\//m,
   /from '(node:dns[\w/]*|#libs\/(node-nfs|sms-peer))'|(await|return|=>) fetch\(/,
 ];
 
@@ -21,6 +21,7 @@ const REASONS = {
   'https/name-checks.ts': 'is used only by CertificateQueue, which pauses',
   'monitoring/notification/courier.ts': 'refuses',
   'monitoring/webhooks/delivery-attempt.ts': 'refuses',
+  'nodes/following/endpoint-calls.ts': 'pauses',
   'redundancy/arbiter/arbiter-access.ts': 'calls only members, and a recovery removes the original ones',
   'sites/proofs/site-proofs.service.ts': 'refuses',
 };

@@ -68,6 +68,7 @@ import { NodeTaskRunner } from '../tasks/node-task-runner.js';
 import { TASK_HANDLERS, type TaskHandler } from '../tasks/task-handler.js';
 import { TaskPace } from '../tasks/task-pace.js';
 import { TestNodeTask } from '../tasks/test-node.task.js';
+import { FirewallModule } from '../firewall/firewall.module.js';
 
 const JOIN = [NodeAdmission, CheckSteps, Enrolments, JoinTest, NodeExaminer, TestRequests, NodeTestRepository];
 const REQUESTS = [JoinRequestRepository, JoinRequestUpkeep, JoinRequestsService, InstallSources, NodePackages];
@@ -86,6 +87,7 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     ChangesModule,
     DrainsModule,
     EventsModule,
+    FirewallModule,
     AlarmsModule,
     RedisModule,
     OutboxModule,

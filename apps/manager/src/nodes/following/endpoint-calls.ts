@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { MEMBER_PATHS } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
+import { deriveKnockToken, sendKnock } from '#libs/pki';
 import { NodeCalls } from '../../fleet/certificates/node-calls.js';
 import { ManagerEndpointsService } from '../../fleet/cluster/manager-endpoints.js';
 import { readCluster } from '../../fleet/cluster/read-cluster.js';
@@ -66,6 +67,10 @@ export class EndpointCalls extends BackgroundLoop {
       members.map(async (machine) => {
         const command = silent.find(({ machineId }) => machineId === machine.id);
         if (command === undefined) return;
+        // The node's firewall does not know the manager's new address either.
+        const { redisHash, addresses, agentPort } = machine;
+        if (redisHash !== null)
+          for (const { address } of addresses) sendKnock(address, agentPort, deriveKnockToken(redisHash));
         try {
           await call(machine, request);
           this.notified.add(command.id);

@@ -9,6 +9,7 @@ import { type ClockReading, JoinClient } from './join-client.js';
 import { judgedByUse, methodsInUse } from './method-relevance.js';
 import { type Attempt, clockCheck, membershipCheck, reachCheck, versionCheck } from './manager-checks.js';
 import { TestRequests } from './test-requests.js';
+import { FirewallNodes } from '../firewall/firewall-nodes.js';
 
 export interface ReachedNode {
   readonly client: JoinClient;
@@ -31,6 +32,7 @@ type Trial = Attempt & { readonly node: ReachedNode | null; readonly error: unkn
 export class NodeExaminer {
   constructor(
     private readonly requests: TestRequests,
+    private readonly firewall: FirewallNodes,
     private readonly transactor: Transactor,
   ) {}
 
@@ -40,6 +42,10 @@ export class NodeExaminer {
       (addresses ?? key.addresses).slice(0, 16).map((address) => tryAddress(key, address)),
     );
     const node = trials.find((trial) => trial.node !== null)?.node ?? null;
+    if (node !== null) {
+      const own = node.facts.links.flatMap((link) => link.addresses.map(({ address }) => address));
+      await this.firewall.admitGuest([...(addresses ?? []), ...key.addresses, ...own]);
+    }
     const refusals = trials.flatMap(({ error }) =>
       error instanceof DomainError && error.code !== 'node-unreachable' ? [error] : [],
     );

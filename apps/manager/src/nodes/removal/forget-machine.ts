@@ -7,6 +7,7 @@ import { MachineAccess } from '../../platform/redis/machine-access.js';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { MachineMemory } from './machine-memory.js';
+import { FirewallNodes } from '../firewall/firewall-nodes.js';
 
 /**
  * Revokes a node's access and deletes its records. If Redis is down, the node's orphaned Redis user is removed when
@@ -21,6 +22,7 @@ export class ForgetMachine {
     private readonly machines: MachineRepository,
     private readonly states: MachineStateRepository,
     private readonly memory: MachineMemory,
+    private readonly firewall: FirewallNodes,
     private readonly transactor: Transactor,
   ) {}
 
@@ -34,5 +36,6 @@ export class ForgetMachine {
       await this.memory.close(tx, id, name);
     });
     this.memory.forget(id);
+    await this.firewall.closeFor(id, name);
   }
 }

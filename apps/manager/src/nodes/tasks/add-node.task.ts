@@ -16,6 +16,7 @@ import { MachineWait } from './machine-wait.js';
 import type { AddInput, NodeTask } from './node-task.js';
 import { TaskHandler } from './task-handler.js';
 import { TaskPace } from './task-pace.js';
+import { FirewallNodes } from '../firewall/firewall-nodes.js';
 
 /** The steps of adding a node. If the node is already a member, the steps up to and including `enrol` are complete. */
 export const ADD_STEPS = [
@@ -46,6 +47,7 @@ export class AddNodeTask extends TaskHandler {
     private readonly machines: MachineRepository,
     private readonly operations: OperationsService,
     private readonly pace: TaskPace,
+    private readonly firewall: FirewallNodes,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
   ) {
@@ -59,7 +61,8 @@ export class AddNodeTask extends TaskHandler {
     else for (const name of STEPS_OF_ENROLMENT) await this.operations.complete(operationId, name);
     await this.step(operationId, 'first-contact', () => this.machineWait.forReport(operationId, machineId));
     await this.step(operationId, 'configuration', async () => {
-      await this.machineWait.forAnswers(operationId);
+      const lateIds = (await this.firewall.listLateNodeIds()).filter((id) => id !== machineId);
+      await this.machineWait.forAnswers(operationId, undefined, lateIds);
       await this.machineWait.forSections(operationId, machineId);
     });
     await this.operations.succeed(operationId, { nodeId: machineId });

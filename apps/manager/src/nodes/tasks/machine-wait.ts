@@ -48,9 +48,14 @@ export class MachineWait {
   }
 
   /** Waits until all commands of the operation have an outcome. Throws if one failed. */
-  async forAnswers(operationId: string, patienceMs = APPLY_PATIENCE_MS): Promise<void> {
+  async forAnswers(
+    operationId: string,
+    patienceMs = APPLY_PATIENCE_MS,
+    ignoredNodeIds: readonly string[] = [],
+  ): Promise<void> {
     const ended = await this.pace.until(operationId, patienceMs, 200, async () => {
-      const commands = await this.commands.ofOperation(this.transactor.reader, operationId);
+      const all = await this.commands.ofOperation(this.transactor.reader, operationId);
+      const commands = all.filter(({ machineId }) => !ignoredNodeIds.includes(machineId));
       return commands.every(({ finishedAt }) => finishedAt !== null) ? commands : null;
     });
     if (ended === null) {

@@ -11,6 +11,7 @@ const ADVISORY_LOCKS = {
   hosting: 4_417_013,
   sms: 4_417_014,
   'redundancy-groups': 4_417_021,
+  firewall: 4_417_055,
   'audit-chain': 6_174_001,
 } as const;
 export type AdvisoryLock = keyof typeof ADVISORY_LOCKS;

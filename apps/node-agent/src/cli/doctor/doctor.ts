@@ -19,6 +19,7 @@ import { asFinding } from './join-checks.js';
 import { checkPrograms } from './program-check.js';
 import { judgeStatus } from './status-checks.js';
 import { checkIpvsadmService, checkUnit } from './unit-checks.js';
+import { checkFirewall } from './firewall-check.js';
 
 export interface DoctorParts {
   readonly config: AgentConfig;
@@ -55,6 +56,7 @@ export async function examineNode(parts: DoctorParts): Promise<Finding[]> {
     ...judgeCertificate(identity.member()?.certificatePem, clock.now()),
     ...(await runGuardedCheck('Programs', () => checkPrograms(roles, parts.programDirectories ?? PROGRAM_DIRECTORIES))),
     ...(await Promise.all(checks.map(([what, check]) => asFinding(what, check, roles)))).flat(),
+    ...(await runGuardedCheck('Firewall', () => checkFirewall(config, host.commands, documents.current()))),
     ...(await runGuardedCheck('Service', () => checkUnit(host, config))),
     ...(await runGuardedCheck('ipvsadm', () =>
       checkIpvsadmService(roles, parts.ipvsadmSettings ?? '/etc/default/ipvsadm'),

@@ -1,3 +1,4 @@
+import { CONNECTION_SYNC_PORT } from '#libs/contracts';
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import type { Dialer } from '#libs/checks';
@@ -63,7 +64,7 @@ const SIGNS = '/run/directorate-failover';
  * The UDP port for requests between directors. It is the connection sync port, which firewalls between directors
  * already allow. The port is free for unicast, because the kernel binds it only on the multicast group.
  */
-const PEER_PORT = 8848;
+const PEER_PORT = CONNECTION_SYNC_PORT;
 
 export function composeFailover(context: FailoverContext): Failover {
   const { host, folder, bootId, documents, device, ownAddresses, clock, log, random, outbox, onChange, onService } =

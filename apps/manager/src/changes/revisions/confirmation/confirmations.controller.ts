@@ -9,6 +9,9 @@ import { Creates, Shows } from '../../../platform/http/openapi.js';
 import { RevisionView } from '../revision.dto.js';
 import { RevisionRepository } from '../../model/revision.repository.js';
 import { toRevisionView } from '../revision.view.js';
+import type { Change } from '../../change.js';
+import { LockoutControl } from '../../control/lockout-control.js';
+import type { Revision } from '../../model/revision.js';
 
 @ApiTags('revisions')
 @RequireScope('services:write')
@@ -17,6 +20,7 @@ export class ConfirmationsController {
   constructor(
     private readonly revisions: RevisionRepository,
     private readonly changes: ChangesService,
+    private readonly lockout: LockoutControl,
   ) {}
 
   /** Confirms a revision, so that it is not rolled back automatically. Confirming it again has no effect. */
@@ -25,7 +29,8 @@ export class ConfirmationsController {
   @Creates('not-found')
   @Shows(RevisionView)
   async confirm(@CurrentActor() actor: Actor, @NumberParam() number: number): Promise<RevisionView> {
-    const { object } = await this.changes.store({
+    const { guard } = this.lockout;
+    const change: Change<Revision> = {
       actor,
       action: 'revision.confirm',
       title: `Confirm revision ${number}`,
@@ -34,13 +39,16 @@ export class ConfirmationsController {
         const before = await this.revisions.lock(tx, number);
         if (before.state !== 'confirmed') {
           if (before.state !== 'unconfirmed' || before.isOverdue) throw notWaiting(number, before.reason);
+          await guard?.assertInEffect(tx);
           await this.revisions.end(tx, number, 'confirmed', null);
         }
         const after = await this.revisions.get(number, tx);
         const subject = { type: 'revision', id: String(number), name: `revision ${number}` };
         return { subject, before: { state: before.state }, after: { state: after.state }, object: after };
       },
-    });
+    };
+    const isOnTrial = (await guard?.isOnTrial()) === true;
+    const { object } = await (isOnTrial ? this.changes.apply(change) : this.changes.store(change));
     return toRevisionView(object);
   }
 }

@@ -1,0 +1,90 @@
+import { defineKind } from '../kind.js';
+
+export const firewall = defineKind({
+  type: 'firewall',
+  noun: 'firewall',
+  plural: 'firewalls',
+  path: '/api/v1/firewalls',
+  scope: 'cluster',
+  exampleName: 'cluster',
+  fields: {
+    enabled: {
+      type: 'boolean',
+      label: 'Enabled',
+      help: 'Whether the nodes drop incoming traffic that no rule accepts.',
+      default: true,
+      flags: { on: ['--enable', 'turn the firewall on'], off: ['--disable', 'turn the firewall off'] },
+    },
+    panelSources: {
+      type: 'text',
+      isList: true,
+      default: '',
+      isColumn: true,
+      label: 'Panel sources',
+      help: 'The addresses and networks that may reach the panel and the API, besides the members. Empty means anyone.',
+      example: '198.51.100.0/24',
+    },
+    memberNetworks: {
+      type: 'text',
+      isList: true,
+      default: '',
+      isColumn: true,
+      label: 'Member networks',
+      help: 'Further addresses and networks that count as members, such as a NAT router between nodes.',
+      example: '10.0.0.0/24',
+    },
+  },
+});
+
+export const firewallRule = defineKind({
+  type: 'firewall-rule',
+  noun: 'firewall rule',
+  plural: 'firewall rules',
+  path: '/api/v1/firewall-rules',
+  scope: 'cluster',
+  exampleName: 'node-exporter',
+  fields: {
+    action: {
+      type: 'choice',
+      label: 'Action',
+      help: 'An allow rule wins over a block rule. SSH and members are never blocked.',
+      choices: ['allow', 'block'],
+      default: 'allow',
+      isColumn: true,
+    },
+    ports: {
+      type: 'text',
+      isList: true,
+      label: 'Ports',
+      help: 'Such as tcp/9100 or udp/60000-61000, a protocol such as gre or esp, or the word all.',
+      example: 'tcp/9100',
+      isColumn: true,
+    },
+    sources: {
+      type: 'text',
+      isList: true,
+      default: '',
+      isColumn: true,
+      label: 'Sources',
+      help: 'Addresses, networks, or the word members. Empty means anyone.',
+      example: '198.51.100.7',
+    },
+    roles: {
+      type: 'text',
+      isList: true,
+      default: '',
+      isColumn: true,
+      label: 'Roles',
+      help: 'The rule applies to the nodes with one of these roles. Empty means all nodes.',
+      example: 'app-server',
+    },
+    interface: {
+      type: 'text',
+      label: 'Interface',
+      help: 'The incoming interface, which may end with *. Empty means all interfaces.',
+      example: 'docker0',
+      default: '',
+      isColumn: true,
+    },
+  },
+});
