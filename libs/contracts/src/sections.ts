@@ -26,6 +26,7 @@ import {
   siteCopy,
   storeReplicaSection,
 } from './storage.js';
+import { servedProxy, TRUSTED_PROXIES_MAX } from './trusted-proxies.js';
 import { uploadsSection } from './uploads.js';
 import { recoveryOrder } from './recovery.js';
 import { overlaySection } from './overlay.js';
@@ -59,6 +60,8 @@ export const documentSections = z.object({
   recoveries: z.array(recoveryOrder).max(128).optional(),
   /** The sites that this node serves. */
   sites: sitesSection.optional(),
+  /** The proxies in front of the sites. */
+  trustedProxies: z.array(servedProxy).max(TRUSTED_PROXIES_MAX).optional(),
   /**
    * The sites that this node copies to another store. An agent that knows this section also receives such copies, and
    * makes visitors wait while a site is paused.
@@ -120,6 +123,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   backupDestination: 'backup destination',
   recoveries: 'recovery of lost data',
   sites: 'sites',
+  trustedProxies: 'trusted proxies',
   copies: 'site moves',
   outsideCopies: 'site moves to and from external NFS servers',
   externalQuotas: 'quotas on external NFS servers',

@@ -2,8 +2,8 @@
  * nginx's access log. The last fields are for the agent, which splits the log by site and counts the traffic. A visitor
  * cannot forge them, because nginx escapes quotes and line breaks in the fields before them.
  */
-export const ACCESS_LOG_FORMAT =
-  '$remote_addr $host [$time_iso8601] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" ' +
+export const renderAccessLogFormat = (addressVariable: string): string =>
+  `${addressVariable} $host [$time_iso8601] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" ` +
   '$request_time $directorate_user $request_length $bytes_sent $msec';
 
 export interface LogEntry {

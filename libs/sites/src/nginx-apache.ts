@@ -1,5 +1,6 @@
 import { APACHE_HEADERS, APACHE_PORTS, apacheAddressOf } from './apache.js';
 import { HIDDEN_PATH, keyOf } from './nginx-paths.js';
+import type { VisitorVariables } from './nginx-visitor.js';
 import { PAGES } from './pages.js';
 import { HEALTH_PATH, type WebPlaces, type WebSite } from './site.js';
 import { word } from './word.js';
@@ -11,7 +12,11 @@ interface ApacheLines {
 }
 
 /** Renders the nginx directives that proxy requests to a site's Apache. They are empty if no site uses Apache. */
-export function renderApacheProxy(sites: readonly WebSite[], places: WebPlaces): ApacheLines {
+export function renderApacheProxy(
+  sites: readonly WebSite[],
+  places: WebPlaces,
+  visitor: VisitorVariables,
+): ApacheLines {
   const proxied = sites.flatMap((site) => (site.apache === undefined ? [] : [{ name: keyOf(site), ...site.apache }]));
   if (proxied.length === 0) return { maps: [], rule: [] };
   const mapByUser = (variable: string, valueOf: (site: (typeof proxied)[number]) => string): string[] => [
@@ -21,6 +26,8 @@ export function renderApacheProxy(sites: readonly WebSite[], places: WebPlaces):
     ...proxied.map((site) => `  ${site.name} ${valueOf(site)};`),
     '}',
   ];
+  const forwardedProto = visitor.headers.get('x-forwarded-proto') ?? '$http_x_forwarded_proto';
+  const headers = new Map([...visitor.headers, ['x-forwarded-proto', '$directorate_forwarded_proto']]);
   const maps = String.raw`# nginx itself answers for closed and hidden paths, and after an X-Accel-Redirect.
 map "$directorate_closed$upstream_status:$uri" $directorate_apache_path {
   volatile;
@@ -31,10 +38,10 @@ map "$directorate_closed$upstream_status:$uri" $directorate_apache_path {
 }
 # Many .htaccess files test this header before they redirect to HTTPS. A CDN in front of the cluster sets its own.
 map $http_x_forwarded_proto $directorate_forwarded_proto {
-  default $http_x_forwarded_proto;
-  "" $scheme;
+  default ${forwardedProto};
+  "" ${visitor.scheme};
 }
-map $scheme $directorate_apache_port {
+map ${visitor.scheme} $directorate_apache_port {
   default ${APACHE_PORTS.http};
   https ${APACHE_PORTS.https};
 }`;
@@ -46,12 +53,12 @@ map $scheme $directorate_apache_port {
     if (!-d ${word(places.www)}/$directorate_user) {
       return 503 '${PAGES.unavailable}';
     }
-    proxy_pass $scheme://$directorate_apache_address:$directorate_apache_port$request_uri;
+    proxy_pass ${visitor.scheme}://$directorate_apache_address:$directorate_apache_port$request_uri;
     proxy_http_version 1.1;
     proxy_set_header Host $directorate_host;
     proxy_set_header ${APACHE_HEADERS.key} $directorate_apache_key;
-    proxy_set_header ${APACHE_HEADERS.client} $remote_addr;
-    proxy_set_header X-Forwarded-Proto $directorate_forwarded_proto;
+    proxy_set_header ${APACHE_HEADERS.client} ${visitor.address};
+    ${[...headers].map(([name, value]) => `proxy_set_header ${name} ${value};`).join('\n    ')}
     proxy_read_timeout 300s;
     proxy_buffers 16 16k;
     proxy_buffer_size 64k;

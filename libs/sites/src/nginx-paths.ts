@@ -15,7 +15,7 @@ export const HIDDEN_PATH = String.raw`\.php/(*COMMIT)(*FAIL)|/\.(?!well-known(/|
  * A backslash keeps a user such as `default` from being read as a keyword of the map. It is written twice, because
  * nginx would turn it into a control character together with an `n`, `r` or `t`.
  */
-export const keyOf = ({ user }: WebSite): string => `\\\\${word(user)}`;
+export const keyOf = ({ user }: Pick<WebSite, 'user'>): string => `\\\\${word(user)}`;
 
 /** Refuses a request for a path that an `.htaccess` denies, or for a private file. It belongs in each location that serves a site's files. */
 export const REFUSE_CLOSED = `if ($directorate_closed) {

@@ -1,8 +1,10 @@
+import type { ServedProxy } from '#libs/contracts';
 import { PHP_SOURCE } from './apache.js';
 import { renderApacheProxy } from './nginx-apache.js';
 import { HIDDEN_PATH, PATH_LOCATIONS, REFUSE_CLOSED, renderPathMaps } from './nginx-paths.js';
+import { renderVisitor, toCgiName, type VisitorVariables } from './nginx-visitor.js';
 import { type ChallengedDomains, renderChallenges } from './acme-challenges.js';
-import { ACCESS_LOG_FORMAT } from './log-lines.js';
+import { renderAccessLogFormat } from './log-lines.js';
 import { renderMailAutoconfig } from './mail-autoconfig.js';
 import { PAGES } from './pages.js';
 import { DEFAULT_UPLOAD_MEGABYTES, HEALTH_PATH, WEB_USER, type WebPlaces, type WebSite } from './site.js';
@@ -24,7 +26,7 @@ const CIPHERS = [
   'ECDHE-RSA-CHACHA20-POLY1305',
 ].join(':');
 
-const FASTCGI = {
+const listFastcgiParameters = (visitor: VisitorVariables): Record<string, string> => ({
   SCRIPT_FILENAME: '$document_root$fastcgi_script_name',
   SCRIPT_NAME: '$fastcgi_script_name',
   PATH_INFO: '$fastcgi_path_info',
@@ -32,21 +34,22 @@ const FASTCGI = {
   DOCUMENT_URI: '$document_uri',
   REQUEST_URI: '$request_uri',
   REQUEST_METHOD: '$request_method',
-  REQUEST_SCHEME: '$scheme',
+  REQUEST_SCHEME: visitor.scheme,
   QUERY_STRING: '$query_string',
   CONTENT_TYPE: '$content_type',
   CONTENT_LENGTH: '$content_length',
   SERVER_PROTOCOL: '$server_protocol',
   GATEWAY_INTERFACE: 'CGI/1.1',
   SERVER_SOFTWARE: 'nginx',
-  REMOTE_ADDR: '$remote_addr',
+  REMOTE_ADDR: visitor.address,
   REMOTE_PORT: '$remote_port',
   SERVER_ADDR: '$server_addr',
-  SERVER_PORT: '$server_port',
+  SERVER_PORT: visitor.serverPort,
   SERVER_NAME: '$host',
   HTTP_HOST: '$directorate_host',
   REDIRECT_STATUS: '200',
-};
+  ...Object.fromEntries([...visitor.headers].map(([name, value]) => [toCgiName(name), `${value} if_not_empty`])),
+});
 
 /**
  * Extensions of files that are usually large. They are read in threads, so that a slow store does not block other
@@ -111,11 +114,18 @@ export function renderNginx(
   sites: readonly WebSite[],
   places: WebPlaces,
   serviceDomains?: ChallengedDomains,
+  proxies: readonly ServedProxy[] = [],
 ): NginxConfiguration {
+  const visitor = renderVisitor(proxies);
   const names = sites.flatMap((site) => site.domains.map((domain) => ({ site, domain })));
-  const before = [...head(places, names.length), 'map $host $directorate_site {', '  hostnames;', '  default "";'];
+  const before = [
+    ...head(places, names.length, visitor),
+    'map $host $directorate_site {',
+    '  hostnames;',
+    '  default "";',
+  ];
   const challenges = renderChallenges(serviceDomains === undefined ? sites : [...sites, serviceDomains]);
-  const apache = renderApacheProxy(sites, places);
+  const apache = renderApacheProxy(sites, places, visitor);
   const autoconfig = renderMailAutoconfig(sites);
   const text = [
     ...before,
@@ -138,7 +148,13 @@ export function renderNginx(
     ...challenges.maps,
     ...autoconfig.maps,
     ...apache.maps,
-    ...server(places, [...challenges.rule, ...autoconfig.rule], apache.rule),
+    ...visitor.lines,
+    ...server(
+      places,
+      visitor,
+      [...renderListeners(places, proxies), ...challenges.rule, ...autoconfig.rule],
+      apache.rule,
+    ),
     '}',
     '',
   ].join('\n');
@@ -148,7 +164,7 @@ export function renderNginx(
 const describe = ({ user, mode, redirect, certificate, uncoveredDomains = [] }: WebSite, domain: string): string =>
   `${word(user)} ${mode} ${redirect && certificate !== null && !uncoveredDomains.includes(domain) ? 'redirect' : 'stay'}`;
 
-function head(places: WebPlaces, names: number): string[] {
+function head(places: WebPlaces, names: number, visitor: VisitorVariables): string[] {
   return `# Written by directorate-agent; what is changed here is overwritten.
 daemon off;
 user ${WEB_USER};
@@ -168,7 +184,7 @@ types {
   application/manifest+json webmanifest;
 }
 default_type application/octet-stream;
-log_format directorate '${ACCESS_LOG_FORMAT}';
+log_format directorate '${renderAccessLogFormat(visitor.address)}';
 access_log ${word(places.state)}/log/access.log directorate buffer=64k flush=1s;
 sendfile on;
 tcp_nopush on;
@@ -192,8 +208,8 @@ fastcgi_buffers 16 16k;
 fastcgi_buffer_size 64k;
 # PHP would mistake the Proxy header for the HTTP_PROXY variable.
 fastcgi_param HTTP_PROXY "";
-fastcgi_param HTTPS $https if_not_empty;
-${Object.entries(FASTCGI)
+fastcgi_param HTTPS ${visitor.https} if_not_empty;
+${Object.entries(listFastcgiParameters(visitor))
   .map(([name, value]) => `fastcgi_param ${name} ${value};`)
   .join('\n')}
 map_hash_bucket_size 512;
@@ -204,18 +220,19 @@ map_hash_max_size ${tableSize(names)};`.split('\n');
  * Renders the part that all sites share. `$directorate_site` is "user mode redirect", or empty for an unknown host
  * name.
  */
-function server(places: WebPlaces, firstRules: readonly string[], apacheRule: readonly string[]): string[] {
+function server(
+  places: WebPlaces,
+  visitor: VisitorVariables,
+  firstRules: readonly string[],
+  apacheRule: readonly string[],
+): string[] {
   const [run, www] = [word(places.run), word(places.www)];
-  const listen = [
-    ...places.http.map((one) => `  listen ${listenWord(one)} default_server;`),
-    ...places.https.map((one) => `  listen ${listenWord(one)} ssl http2 default_server;`),
-  ];
   return `map $directorate_site $directorate_user {
   default -;
   "~^(?<site_user>\\S+) " $site_user;
 }
 # Decides the responses that need no file lookup.
-map "$scheme $directorate_site:$uri" $directorate_turn {
+map "${visitor.scheme} $directorate_site:$uri" $directorate_turn {
   default "";
   "~^\\w+ [^:]*:${HEALTH_PATH.replaceAll('.', '\\.')}\\z" "";
   "~^\\w+ :" unknown;
@@ -235,7 +252,7 @@ map "$status $upstream_status" $directorate_retry {
   "503 " 300;
 }
 server {
-${[...listen, ...firstRules].join('\n')}
+${firstRules.join('\n')}
   server_name _;
   ssl_certificate ${run}/tls/$directorate_certificate.pem;
   ssl_certificate_key ${run}/tls/$directorate_certificate.pem;
@@ -340,6 +357,15 @@ ${['  }', ...apacheRule].join('\n')}
     try_files $uri $directorate_existing/ @directorate_missing;
   }
 }`.split('\n');
+}
+
+function renderListeners({ proxyProtocol, ...direct }: WebPlaces, proxies: readonly ServedProxy[]): string[] {
+  const render = ({ http, https }: Pick<WebPlaces, 'http' | 'https'>, options: string): string[] => [
+    ...http.map((one) => `  listen ${listenWord(one)} ${options};`),
+    ...https.map((one) => `  listen ${listenWord(one)} ssl http2 ${options};`),
+  ];
+  const hasBalancer = proxyProtocol !== undefined && proxies.some(({ headers }) => headers === null);
+  return [...render(direct, 'default_server'), ...(hasBalancer ? render(proxyProtocol, 'proxy_protocol') : [])];
 }
 
 function listenWord(value: string): string {

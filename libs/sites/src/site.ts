@@ -77,6 +77,8 @@ export interface WebPlaces {
   /** In the form of nginx's `listen`: `80`, `[::]:80`, `127.0.0.1:8080`. */
   readonly http: readonly string[];
   readonly https: readonly string[];
+  /** Where nginx listens while a trusted proxy uses the PROXY protocol. */
+  readonly proxyProtocol?: Pick<WebPlaces, 'http' | 'https'>;
 }
 
 /** Debian's user for web servers, as which the nginx workers run. */

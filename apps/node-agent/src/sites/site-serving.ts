@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ChallengesSection } from '#libs/contracts';
+import type { ChallengesSection, ServedProxy } from '#libs/contracts';
 import { apacheNameOf, PHP_GRACE_SECONDS, renderNginx, type WebPlaces, type WebSite } from '#libs/sites';
 import type { Failure } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
@@ -34,8 +34,13 @@ export class SiteServing {
     private readonly clock: Clock,
   ) {}
 
-  async serve(web: Web, steps: string[], challenges?: ChallengesSection): Promise<Serving> {
-    const nginx = renderNginx(web.sites, this.places, challenges);
+  async serve(
+    web: Web,
+    steps: string[],
+    challenges?: ChallengesSection,
+    proxies?: readonly ServedProxy[],
+  ): Promise<Serving> {
+    const nginx = renderNginx(web.sites, this.places, challenges, proxies);
     const users = web.pools.map(({ user }) => user);
     const launched = new Set([...users, ...web.apaches.map(({ user }) => apacheNameOf(user))]);
     const [ofNginx, ofPhp]: [Failure[], Failure[]] = [[], []];

@@ -1,3 +1,4 @@
+import { PROXY_PROTOCOL_PORTS } from '#libs/contracts';
 import { BackgroundProcesses } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
 import { poolsDirectoryOf, SITES_FOLDER, WEB_RUN_DIRECTORY, type WebPlaces } from '#libs/sites';
@@ -53,6 +54,7 @@ async function createSitesPart(context: FeatureContext, stores: StoreStates): Pr
     www: SITES_FOLDER,
     http: listen(80),
     https: listen(443),
+    proxyProtocol: { http: listen(PROXY_PROTOCOL_PORTS.http), https: listen(PROXY_PROTOCOL_PORTS.https) },
   };
   return new SitesPart({
     port: host.sites,

@@ -29,6 +29,7 @@ import { PhpPools, phpLogDirectoryOf } from './php/php-pools.js';
 import { describeMissingProgram, findPhpProgram, lacksPhp } from './php/php-versions.js';
 import { ResourceLimits } from './php/resource-limits.js';
 import { PhpSocketLinks } from './php-socket-links.js';
+import { ProxyPorts } from './proxy-ports.js';
 import { planSites, type PlannedStep, type SitePlan } from './site-plan.js';
 import type { SiteRecords } from './site-records.js';
 import { SiteReports } from './site-reports.js';
@@ -111,13 +112,14 @@ export class SitesPart implements MachinePart {
   private readonly htaccess: HtaccessWatch;
   private readonly apacheSecrets: ApacheSecrets;
   private readonly mail: OutgoingMail;
+  private readonly proxyPorts: ProxyPorts;
   private readonly pools: PhpPools;
   private readonly limits: ResourceLimits;
   /** Null while this node serves no sites. */
   private phpVersions: string[] | null = null;
   private readonly reports = new SiteReports();
   private listHash: string | undefined;
-  private challenges: DocumentSections['challenges'];
+  private sections: DocumentSections = {};
   private last: LastCheck | null = null;
   /** Whether nginx or the PHP launcher was not running at the end of the last full check. */
   private wasServerMissing = false;
@@ -143,6 +145,7 @@ export class SitesPart implements MachinePart {
     this.pools = new PhpPools(port, places, (user) => this.cgroupFilesOf(user));
     this.serving = new SiteServing(servers, this.pools, new PhpSocketLinks(port, places.run), places, clock);
     this.outside = new ExternalDirectories(port, options.storesFolder, options.log);
+    this.proxyPorts = new ProxyPorts(port, places);
     this.oldCopies = new OldCopies(options);
   }
 
@@ -229,7 +232,7 @@ export class SitesPart implements MachinePart {
         return { aim, steps: [], failures: [...last.failures, ...(await this.steps.applyPostponed())] };
     }
     this.listHash = document?.listHashes?.[SERVED_SITES_PATH];
-    this.challenges = document?.sections?.challenges;
+    this.sections = document?.sections ?? {};
     const steps: string[] = [];
     const storage = { troubles, awaited, wantsVisitors };
     const failures = await this.applySites(sites, storage, steps).catch((error: unknown): Failure[] => {
@@ -303,7 +306,14 @@ export class SitesPart implements MachinePart {
       uid: accounts.users.get(WEB_USER) ?? 0,
       gid: web.apaches.find((one) => one.user === user)?.uid ?? 0,
     }));
-    const { failures, withoutNginx, withoutPhp, refused } = await this.serving.serve(web, steps, this.challenges);
+    const { challenges, trustedProxies = [] } = this.sections;
+    const usable = await this.proxyPorts.selectUsable(trustedProxies, await servers.isRunning('nginx'));
+    const { failures, withoutNginx, withoutPhp, refused } = await this.serving.serve(
+      web,
+      steps,
+      challenges,
+      usable.proxies,
+    );
     this.wasServerMissing = withoutNginx !== null || withoutPhp !== null;
     // Until nginx has the new configuration, the sites of a store that has returned still answer 503.
     if (wantsVisitors) await this.health.write(withoutPhp, inWords(troubles) || undefined);
@@ -342,6 +352,7 @@ export class SitesPart implements MachinePart {
     return [
       ...failures,
       ...mailFailures,
+      ...usable.failures,
       ...[...new Set(lacking.values())].map((message) => {
         const sites = served.filter(({ id }) => lacking.get(id) === message);
         const subject = sites.some((site) => lacksPhp(programs, site)) ? 'PHP' : 'Apache';

@@ -4,7 +4,7 @@ import { type OutgoingHttpHeaders, request } from 'node:http';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { ulid } from 'ulid';
-import type { ServedMailRelay, ServedSite } from '#libs/contracts';
+import type { ServedMailRelay, ServedProxy, ServedSite } from '#libs/contracts';
 import { freePort } from '#libs/testing';
 import { BackgroundProcesses, LinuxSites, SpawnRunner, type BackgroundProcess, type BackgroundStart } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
@@ -61,15 +61,26 @@ export class WebRig {
   part: SitesPart;
   /** The relay in the next document. */
   mailRelay: ServedMailRelay | undefined;
+  /** The proxies in the next document. */
+  trustedProxies: ServedProxy[] = [];
   private document = documentOf(0);
 
   private constructor(
     readonly root: string,
     readonly httpPort: number,
     readonly httpsPort: number,
+    readonly proxyPorts: { readonly http: number; readonly https: number },
   ) {
     const [state, run, www] = [join(root, 'web'), join(root, 'run'), join(root, 'www')];
-    this.places = { state, run, www, http: [`127.0.0.1:${httpPort}`], https: [`127.0.0.1:${httpsPort}`] };
+    const proxyProtocol = { http: [`127.0.0.1:${proxyPorts.http}`], https: [`127.0.0.1:${proxyPorts.https}`] };
+    this.places = {
+      state,
+      run,
+      www,
+      proxyProtocol,
+      http: [`127.0.0.1:${httpPort}`],
+      https: [`127.0.0.1:${httpsPort}`],
+    };
     this.part = this.createPart();
   }
 
@@ -77,7 +88,8 @@ export class WebRig {
     // Not in /tmp, of which each site gets its own.
     const root = await mkdtemp('/run/directorate-test-');
     await chmod(root, 0o755);
-    const rig = new WebRig(root, await freePort(), await freePort());
+    const proxyPorts = { http: await freePort(), https: await freePort() };
+    const rig = new WebRig(root, await freePort(), await freePort(), proxyPorts);
     await rig.part.load();
     return rig;
   }
@@ -126,7 +138,9 @@ export class WebRig {
 
   serve(...served: ServedSite[]): ReturnType<SitesPart['reconcile']> {
     const sites = { served, ...(this.mailRelay === undefined ? {} : { mailRelay: this.mailRelay }) };
-    this.document = documentOf(this.document.revision + 1, { sections: { sites } });
+    this.document = documentOf(this.document.revision + 1, {
+      sections: { sites, trustedProxies: this.trustedProxies },
+    });
     return this.reconcile();
   }
 
