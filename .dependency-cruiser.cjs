@@ -19,6 +19,7 @@ const layers = [
   'redundancy',
   'databases',
   'sites/wordpress',
+  'sites/proxies',
   'mail',
   'site-imports',
   'high-availability',

@@ -92,6 +92,7 @@ import { MailPlacement1799100700000 } from './1799100700000-mail-placement.js';
 import { NodeAddresses1799200000000 } from './1799200000000-node-addresses.js';
 import { AddressProvider1799300000000 } from './1799300000000-address-provider.js';
 import { Overlay1799400000000 } from './1799400000000-overlay.js';
+import { TrustedProxies1799600000000 } from './1799600000000-trusted-proxies.js';
 import { Firewall1799700000000 } from './1799700000000-firewall.js';
 
 /** Every change of the schema in order; a released one is never edited. */
@@ -190,5 +191,6 @@ export const MIGRATIONS = [
   NodeAddresses1799200000000,
   AddressProvider1799300000000,
   Overlay1799400000000,
+  TrustedProxies1799600000000,
   Firewall1799700000000,
 ];

@@ -34,6 +34,7 @@ import { addClusterBackups } from './commands/sites/backups/cluster-backups.js';
 import { addSites } from './commands/sites/sites.js';
 import { addSms } from './commands/sms/sms.js';
 import { addRedundancyGroups } from './commands/redundancy/groups.js';
+import { addTrustedProxies } from './commands/sites/trusted-proxies.js';
 import { addCertificateAuthorities, addServiceDomains } from './commands/https/https.js';
 import { addStores } from './commands/storage/stores.js';
 import { addStatistics } from './commands/monitoring/statistics.js';
@@ -130,6 +131,7 @@ export function buildCli(world: CliWorld): Command {
   addStores(program, sessionOf);
   addCertificateAuthorities(program, sessionOf, world.prompt);
   addServiceDomains(program, sessionOf, world.prompt);
+  addTrustedProxies(program, sessionOf, world.prompt);
   addDatabaseServices(program, sessionOf, world.prompt);
 
   program.commandsGroup('SMS:');

@@ -41,6 +41,7 @@ import { SiteBackupsModule } from './sites/backups/site-backups.module.js';
 import { SiteAutomationModule } from './site-automation.module.js';
 import { SiteProofsModule } from './sites/proofs/site-proofs.module.js';
 import { SitesModule } from './sites/sites.module.js';
+import { TrustedProxiesModule } from './sites/proxies/trusted-proxies.module.js';
 import { UploadsModule } from './sites/uploads/uploads.module.js';
 import { WordpressModule } from './sites/wordpress/wordpress.module.js';
 import { SmsJournalModule } from './sms/journal/sms-journal.module.js';
@@ -76,6 +77,7 @@ export class AppModule {
         FileImportsModule,
         SiteAutomationModule,
         UploadsModule,
+        TrustedProxiesModule,
         DnsModule,
         SmsModule,
         ArbiterModule,

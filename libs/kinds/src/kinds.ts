@@ -21,6 +21,7 @@ import {
   smsRoute,
   smsSettings,
 } from './descriptors/sms.js';
+import { trustedProxy } from './descriptors/trusted-proxy.js';
 import { uploadAccount } from './descriptors/upload-account.js';
 import type { Kind } from './kind.js';
 
@@ -40,6 +41,7 @@ const ALL = [
   store,
   databaseService,
   site,
+  trustedProxy,
   uploadAccount,
   database,
   databaseUser,

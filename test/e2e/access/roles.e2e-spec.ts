@@ -31,6 +31,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   'firewall-checks': 'cluster',
   'certificate-authorities': 'cluster',
   'service-domains': 'cluster',
+  'trusted-proxies': 'cluster',
   redundancy: 'cluster',
   'writer-roles': 'cluster',
   'manager-pair': 'cluster',

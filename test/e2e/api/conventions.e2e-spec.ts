@@ -119,6 +119,7 @@ beforeAll(async () => {
   const authority = await idOf('/certificate-authorities', { name: 'unused', spec: unusedCa });
   const firewall = await idOf('/firewalls', { name: 'cluster', spec: { enabled: false } });
   const firewallRule = await idOf('/firewall-rules', { name: 'metrics', spec: { ports: ['tcp/9100'] } });
+  const proxy = await idOf('/trusted-proxies', { name: 'balancer', spec: { networks: ['10.0.0.4'] } });
   const serviceDomain = await idOf('/service-domains', { name: 'panel', spec: { domain: 'panel.example' } });
   const store = await idOf('/stores', { name: 'main', spec: external });
   const site = await idOf('/sites', { spec: { domains: ['shop.example'] } });
@@ -253,6 +254,8 @@ beforeAll(async () => {
     'DELETE /firewalls/{id}': [`/firewalls/${firewall}`],
     'PATCH /firewall-rules/{id}': [`/firewall-rules/${firewallRule}`, { tags: ['a'] }],
     'DELETE /firewall-rules/{id}': [`/firewall-rules/${firewallRule}`],
+    'PATCH /trusted-proxies/{id}': [`/trusted-proxies/${proxy}`, { tags: ['a'] }],
+    'DELETE /trusted-proxies/{id}': [`/trusted-proxies/${proxy}`],
     'PATCH /service-domains/{id}': [`/service-domains/${serviceDomain}`, { tags: ['a'] }],
     'DELETE /service-domains/{id}': [`/service-domains/${serviceDomain}`],
     'PATCH /stores/{id}': [`/stores/${store}`, { tags: ['a'] }],

@@ -51,6 +51,7 @@ const NAVIGATION: readonly Group[] = [
       { to: '/backups', text: texts.backups.title },
       { to: '/certificate-authorities', text: texts.https.toAuthorities },
       { to: '/service-domains', text: texts.serviceDomains.title },
+      { to: '/trusted-proxies', text: texts.trustedProxies.title },
     ],
   },
   {

@@ -94,6 +94,10 @@ const hosting = [
     lazyPage(() => import('../pages/https/service-domains.js'), 'ServiceDomainsPage'),
   ),
   page(
+    '/trusted-proxies',
+    lazyPage(() => import('../pages/sites/trusted-proxies.js'), 'TrustedProxiesPage'),
+  ),
+  page(
     '/database-services',
     lazyPage(() => import('../pages/databases/database-services.js'), 'DatabaseServicesPage'),
   ),

@@ -4,6 +4,7 @@ const PAGES = [
   ['certificate-authority', '/certificate-authorities'],
   ['service-https', '/service-domains'],
   ['address-provider', '/address-providers'],
+  ['proxy-list', '/trusted-proxies'],
   ['store-', '/storage'],
   ['site-', '/sites'],
   ['mail-', '/sites'],

@@ -5,7 +5,7 @@ import { expect, it } from 'vitest';
 const SOURCES = join(import.meta.dirname, '../..');
 const CLIENTS = [
   /^import \{[^}]*\b(connect|createConnection|request|get|createSocket)\b[^}]*\} from 'node:(net|tls|http[s2]?|dgram)'/m,
-  /^import \{[^}]*\b(deliver|post|visit|AcmeSession|fetchChallenge|EtcdLeaseStore|sendKnock)\b[^}]*\} from '#libs\//m,
+  /^import \{[^}]*\b(deliver|exchange|post|visit|AcmeSession|fetchChallenge|EtcdLeaseStore|sendKnock)\b[^}]*\} from '#libs\//m,
   /from '(node:dns[\w/]*|#libs\/(node-nfs|sms-peer))'|(await|return|=>) fetch\(/,
 ];
 
@@ -24,6 +24,7 @@ const REASONS = {
   'nodes/following/endpoint-calls.ts': 'pauses',
   'redundancy/arbiter/arbiter-access.ts': 'calls only members, and a recovery removes the original ones',
   'sites/proofs/site-proofs.service.ts': 'refuses',
+  'sites/proxies/list-downloads.ts': 'only reads published lists',
 };
 
 it('says what a rehearsal does with each network client of the running manager', () => {

@@ -25,6 +25,7 @@ export const WATCHED_TABLES = [
   'site_move',
   'sms_monitor',
   'store',
+  'trusted_proxy',
   'virtual_service',
   'webhook_delivery',
   'writer_role_order',

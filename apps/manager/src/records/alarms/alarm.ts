@@ -37,6 +37,7 @@ export const ALARM_CODES = [
   'service-state',
   'site-certificate',
   'upload-server',
+  'proxy-list',
   'name-server',
   'database-service',
   'database-backup',

@@ -319,6 +319,12 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Upload the new certificate with "directorate sites update SITE --certificate chain.pem --key key.pem". Visitors are not interrupted.',
     ],
   },
+  'proxy-list': {
+    meaning: "The manager cannot download the list of a trusted proxy's networks, and keeps the previous one.",
+    effect:
+      "If the proxy connects from a network that is missing, sites see the proxy's address, and redirects may loop.",
+    steps: ['Read the reason with "directorate trusted-proxies list".', "Open the list URL from the manager's host."],
+  },
   'upload-server': {
     meaning: 'A site has an upload account, but an app server cannot run ProFTPD, which serves SFTP and FTPS.',
     effect:

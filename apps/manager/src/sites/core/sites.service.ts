@@ -2,10 +2,13 @@ import { createHash } from 'node:crypto';
 import { domainToASCII } from 'node:url';
 import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
+import { kindOf } from '#libs/kinds';
 import { readDomain, servedNames, shownDomain } from '#libs/sites';
 import type { EntityManager } from 'typeorm';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
+import { ConfigurationKinds } from '../../changes/kinds/configuration-kinds.js';
+import { assertUnreferenced } from '../../changes/kinds/field-references.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { Clock } from '../../platform/config/clock.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
@@ -104,6 +107,7 @@ export class SitesService {
     private readonly services: SiteServices,
     private readonly usage: StoreUsage,
     private readonly reports: Reports,
+    private readonly kinds: ConfigurationKinds,
     private readonly clock: Clock,
   ) {}
 
@@ -251,6 +255,7 @@ export class SitesService {
             faults: [{ pointer: '/confirm', message: `must be ${site.name}` }],
           });
         }
+        await assertUnreferenced(tx, this.kinds, kindOf('site'), site);
         await tx.delete(SiteEntity, { id });
         await tx.query('UPDATE site_identity SET purged_at = now() WHERE name = $1', [site.name]);
         await tx.query(`UPDATE site_copy SET state = 'released' WHERE name = $1`, [site.name]);

@@ -23,6 +23,15 @@ export const https = {
     check: 'Check now',
     toAuthorities: 'Certificate authorities',
   },
+  trustedProxies: {
+    title: 'Trusted proxies',
+    about: 'Sites accept a visitor’s address and scheme from these CDNs and load balancers.',
+    emptyWhy: 'Add one if a site is behind Cloudflare or a load balancer. Otherwise the site sees only the proxy.',
+    types: { header: 'Header', cloudflare: 'Cloudflare', 'proxy-protocol': 'PROXY protocol' },
+    allSites: 'All sites',
+    networkCount: (count: number) => `${count} networks`,
+    source: 'Source',
+  },
   serviceDomains: {
     title: 'Service domains',
     about: 'The panel and the SMS gateways get automatic certificates for these names.',
