@@ -93,6 +93,7 @@ import { NodeAddresses1799200000000 } from './1799200000000-node-addresses.js';
 import { AddressProvider1799300000000 } from './1799300000000-address-provider.js';
 import { Overlay1799400000000 } from './1799400000000-overlay.js';
 import { TrustedProxies1799600000000 } from './1799600000000-trusted-proxies.js';
+import { PublicAddresses1799600100000 } from './1799600100000-public-addresses.js';
 import { Firewall1799700000000 } from './1799700000000-firewall.js';
 
 /** Every change of the schema in order; a released one is never edited. */
@@ -192,5 +193,6 @@ export const MIGRATIONS = [
   AddressProvider1799300000000,
   Overlay1799400000000,
   TrustedProxies1799600000000,
+  PublicAddresses1799600100000,
   Firewall1799700000000,
 ];

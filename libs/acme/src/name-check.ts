@@ -10,6 +10,8 @@ export interface NameCheckContext {
   readonly resolver: Pick<Resolver, 'resolve4' | 'resolve6' | 'resolveCaa' | 'resolveNs'>;
   /** The addresses that are known to lead to the cluster. */
   readonly ownAddresses: readonly string[];
+  /** Whether an address belongs to a trusted proxy, which may or may not pass a name on to the cluster. */
+  readonly isProxy?: (address: string) => boolean;
   readonly thumbprint: string;
   /** The port at which the CA fetches challenges. */
   readonly port: number;
@@ -47,7 +49,13 @@ export async function checkName(name: string, context: NameCheckContext): Promis
     const addresses = found.flat().slice(0, MAX_ADDRESSES).map(canonicalAddress);
     if (addresses.length === 0)
       return notReady(`It has no DNS record. Add one for ${ownAddresses[0] ?? 'the cluster'}.`);
-    const faults = await Promise.all(addresses.map((address) => checkAddress(name, address, context)));
+    const proxies = addresses.filter((address) => !ownAddresses.includes(address) && context.isProxy?.(address));
+    const faults = await Promise.all([
+      ...addresses
+        .filter((address) => !proxies.includes(address))
+        .map((address) => checkAddress(name, address, context)),
+      checkProxies(name, proxies, context),
+    ]);
     return (
       faults.find((fault) => fault !== null) ?? { isReady: true, allowedIssuers: await findIssuers(name, context) }
     );
@@ -100,6 +108,23 @@ async function checkAddress(name: string, address: string, context: NameCheckCon
   return isOwn
     ? notReady(`The cluster does not answer the CA's challenge yet (status ${answer.status}).`, true)
     : notReady(`${record}, where another server answers. ${advice}`);
+}
+
+/** One answer is enough, because a CDN publishes IPv6 addresses, which a manager without IPv6 cannot reach. */
+async function checkProxies(
+  name: string,
+  addresses: readonly string[],
+  context: NameCheckContext,
+): Promise<NameCheck | null> {
+  if (addresses.length === 0) return null;
+  const answers = await Promise.all(addresses.map((address) => fetchChallenge(name, address, context)));
+  const subject = `It points to a trusted proxy (${addresses.join(', ')})`;
+  if (answers.every((answer) => answer === null))
+    return notReady(`${subject}, which does not answer on port ${context.port}.`, true);
+  const wrong = answers.find((answer) => answer?.isCorrect === false);
+  if (!wrong) return null;
+  const advice = 'Let the proxy pass /.well-known/acme-challenge/ to the cluster over plain HTTP.';
+  return notReady(`${subject}, which gives a wrong answer (status ${wrong.status}). ${advice}`, wrong.status >= 500);
 }
 
 /** Requests a made-up challenge for `name` at `address`, as a CA would. Returns null if nothing answers. */

@@ -63,6 +63,7 @@ export * from './join.js';
 export * from './leaving.js';
 export * from './alarm-ways.js';
 export * from './manager-watchdog.js';
+export * from './nat.js';
 export * from './trusted-proxies.js';
 export * from './uploads.js';
 export * from './wordpress.js';

@@ -9,6 +9,7 @@ import { failoverSection } from './failover.js';
 import { firewallSection } from './firewall.js';
 import { mailSection, singleMailSection } from './mail.js';
 import { managerWatchdogSection } from './manager-watchdog.js';
+import { natSection } from './nat.js';
 import { arbiterSection } from './redundancy/arbiter.js';
 import { managerPairSection } from './redundancy/manager-pair.js';
 import { partnershipSection } from './redundancy/partnership.js';
@@ -60,6 +61,8 @@ export const documentSections = z.object({
   recoveries: z.array(recoveryOrder).max(128).optional(),
   /** The sites that this node serves. */
   sites: sitesSection.optional(),
+  /** The public addresses that this node tells FTPS clients, and that its sites reach without the router. */
+  nat: natSection.optional(),
   /** The proxies in front of the sites. */
   trustedProxies: z.array(servedProxy).max(TRUSTED_PROXIES_MAX).optional(),
   /**
@@ -123,6 +126,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   backupDestination: 'backup destination',
   recoveries: 'recovery of lost data',
   sites: 'sites',
+  nat: 'public addresses behind NAT',
   trustedProxies: 'trusted proxies',
   copies: 'site moves',
   outsideCopies: 'site moves to and from external NFS servers',

@@ -15,7 +15,7 @@ export interface ZoneContext {
   readonly zone: string;
   /** The host names that the site answers to, including those with `www.` or `*.`. */
   readonly siteNames: readonly string[];
-  readonly siteAddress: string;
+  readonly siteAddresses: readonly string[];
   readonly nameServers: readonly string[];
   readonly nameServerAddresses: readonly string[];
   /** What mail needs, with absolute names that have no final dot. Those outside the zone are ignored. */
@@ -26,11 +26,11 @@ const isAddress = ({ type }: DnsRecord): boolean => type === 'A' || type === 'AA
 
 /** Lists the records that follow from the site and the services. The owner's records for the same purpose win. */
 export function deriveRecords(context: ZoneContext, own: readonly DnsRecord[]): DnsRecord[] {
-  const { zone, siteNames, siteAddress, nameServers, nameServerAddresses } = context;
+  const { zone, siteNames, siteAddresses, nameServers, nameServerAddresses } = context;
   const taken = new Set(own.filter((record) => isAddress(record) || record.type === 'CNAME').map(({ name }) => name));
   const delegated = own.filter(({ type }) => type === 'NS').map(({ name }) => name);
   const hosts = new Map([
-    ...siteNames.map((host) => [host, [siteAddress]] as const),
+    ...siteNames.map((host) => [host, siteAddresses] as const),
     ...nameServers.map((host) => [host, nameServerAddresses] as const),
   ]);
   const records = nameServers.map((host): DnsRecord => ({

@@ -168,7 +168,7 @@ describe('derived records', () => {
   const context = {
     zone: ZONE,
     siteNames: [ZONE, `www.${ZONE}`, `*.${ZONE}`, `a.team.${ZONE}`, 'other.example'],
-    siteAddress: '192.0.2.80',
+    siteAddresses: ['192.0.2.80'],
     nameServers: [`ns1.${ZONE}`, 'ns.example.net'],
     nameServerAddresses: ['192.0.2.53', '2001:db8::53'],
   };

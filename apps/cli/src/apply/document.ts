@@ -13,7 +13,7 @@ import { messageOf } from '#libs/errors';
 import { assertExpandable, ExpansionRefused, nestedTooDeeply } from './expansion.js';
 import { DocumentsRefused, type DocumentFault } from './faults.js';
 import { APPLY_KINDS } from './kinds/index.js';
-import { isJson, KINDS, type Json, type Kind } from './kinds.js';
+import { isJson, KINDS, type Json, type Kind, part } from './kinds.js';
 
 /** The text of a file, with the name to use for it in messages. */
 export interface SourceText {
@@ -54,7 +54,9 @@ export function readDocuments(sources: readonly SourceText[]): SourceDocument[] 
   }
   if (faults.length > 0) throw new DocumentsRefused(faults);
   const order = (document: SourceDocument): number => KINDS.indexOf(document.kind);
-  return documents.sort((one, other) => order(one) - order(other));
+  // A paired address refers to another address, which must exist first.
+  const isPaired = ({ body }: SourceDocument): boolean => typeof part(body, 'spec')['pairedWith'] === 'string';
+  return documents.sort((one, other) => order(one) - order(other) || Number(isPaired(one)) - Number(isPaired(other)));
 }
 
 function documentsOf({ name, text, isDamaged = false }: SourceText, faults: DocumentFault[]): SourceDocument[] {

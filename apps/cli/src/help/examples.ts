@@ -100,6 +100,7 @@ export const EXAMPLES: readonly string[] = [
   'addresses list',
   'addresses show 192.0.2.80',
   'addresses add 192.0.2.80 --prefix-length 24',
+  'addresses update 10.0.0.80 --public-address 203.0.113.80',
   'addresses remove 192.0.2.80',
   'address-providers list',
   'address-providers show hetzner',

@@ -22,6 +22,8 @@ import { DnsBalancing } from './dns-balancing.js';
 import { readField } from './dns-input.js';
 import { parseSecondary } from './dns-sections.js';
 import { DnsServiceEntity, type DnsServiceSpec } from './dns-service.entity.js';
+import { readAddressBook } from '../load-balancing/addresses/address-book.js';
+import { listNameServerAddresses } from './dns-zone.js';
 
 const ADDRESSES_MAX = 4;
 const NAME_SERVERS_MAX = 13;
@@ -54,8 +56,9 @@ export class DnsServices extends KindObjects<DnsServiceEntity, Partial<DnsServic
     super(services, dnsServiceApi, { entity: DnsServiceEntity, lock: 'hosting' });
   }
 
-  override hint(): string {
-    return 'At least one node needs the role dns and the package knot.';
+  override async hint({ spec }: DnsServiceEntity): Promise<string> {
+    const glue = listNameServerAddresses(spec, await readAddressBook(this.services.transactor.reader)).join(', ');
+    return `At least one node needs the role dns and the package knot. Glue records must point to ${glue}.`;
   }
 
   override creation(actor: Actor, input: NewObject, terms: ChangeTerms, id?: string): Change<DnsServiceEntity> {

@@ -7,6 +7,7 @@ import { readMailRecords } from '../mail/model/dns-records.js';
 import type { SiteObjectEntity } from '../sites/model/site-object.entity.js';
 import type { SiteEntity } from '../sites/model/site.entity.js';
 import type { DnsServiceSpec } from './dns-service.entity.js';
+import { type AddressBook, readAddressBook } from '../load-balancing/addresses/address-book.js';
 
 export interface DnsZoneSpec {
   /** In ASCII form. It never changes. */
@@ -28,10 +29,11 @@ export interface PlacedZone
   extends Pick<DnsZone, 'id' | 'siteId' | 'spec' | 'runtime'>, Pick<SiteEntity, 'domains' | 'virtualIp' | 'state'> {
   readonly serial: number;
   readonly mailRecords: readonly TypedRecord[];
+  readonly book: AddressBook;
 }
 
 export async function readZonesOfSites(tx: EntityManager, siteIds: readonly string[]): Promise<PlacedZone[]> {
-  const zones = await preparedRows<Omit<PlacedZone, 'mailRecords'>>(
+  const zones = await preparedRows<Omit<PlacedZone, 'mailRecords' | 'book'>>(
     tx,
     `SELECT z.id, z.site_id AS "siteId", z.spec, z.runtime, s.domains, s.virtual_ip AS "virtualIp", s.state, t.serial::float8
      FROM site_object z JOIN site s ON s.id = z.site_id JOIN site_stamp t ON t.site_id = s.id
@@ -39,7 +41,8 @@ export async function readZonesOfSites(tx: EntityManager, siteIds: readonly stri
     [siteIds],
   );
   const mailRecordsOf = await readMailRecords(tx, siteIds);
-  return zones.map((zone) => ({ ...zone, mailRecords: mailRecordsOf(zone.siteId, zone) }));
+  const book = await readAddressBook(tx);
+  return zones.map((zone) => ({ ...zone, book, mailRecords: mailRecordsOf(zone.siteId, zone) }));
 }
 
 /**
@@ -56,20 +59,25 @@ export function findObstacle(
   return hasTwin ? `The site has an older zone for ${spec.domain}.` : null;
 }
 
+export const listNameServerAddresses = ({ addresses }: DnsServiceSpec, book: AddressBook): string[] => [
+  ...new Set(addresses.map((address) => book.toPublic(address))),
+];
+
 export const toZoneContext = (
   zone: string,
   {
     domains,
     virtualIp,
+    book,
     mailRecords = [],
-  }: Pick<SiteEntity, 'domains' | 'virtualIp'> & Pick<ZoneContext, 'mailRecords'>,
+  }: Pick<PlacedZone, 'domains' | 'virtualIp' | 'book'> & Pick<ZoneContext, 'mailRecords'>,
   service: DnsServiceSpec,
 ): ZoneContext => ({
   zone,
   siteNames: servedNames(domains),
-  siteAddress: virtualIp,
+  siteAddresses: book.listPublished(virtualIp),
   nameServers: service.nameServers,
-  nameServerAddresses: service.addresses,
+  nameServerAddresses: listNameServerAddresses(service, book),
   mailRecords,
 });
 

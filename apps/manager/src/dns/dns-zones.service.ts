@@ -29,6 +29,7 @@ import { dnsZoneApi, type DnsZoneStatusView, type WrittenZone } from './dns-zone
 import { type DnsZone, type DnsZoneSpec, readZonesOfSites, toServedZone, toZoneContext } from './dns-zone.js';
 import { assertDomainIsFree, assertMayOwnZone } from './zone-claims.js';
 import { ZoneStatuses } from './zone-statuses.js';
+import { readAddressBook } from '../load-balancing/addresses/address-book.js';
 
 /** Manages the DNS zones of sites. */
 @Injectable()
@@ -101,7 +102,8 @@ export class DnsZones extends SiteObjects<DnsZone> {
     if (present === null) await assertDomainIsFree(tx, domain, site);
     else if (domain !== present.spec.domain)
       throw invalidInput([{ pointer: '/spec/domain', message: 'cannot be changed; add another zone instead' }]);
-    const records = readRecords(written, toZoneContext(domain, site, service)) ?? present?.spec.records ?? [];
+    const place = { domains: site.domains, virtualIp: site.virtualIp, book: await readAddressBook(tx) };
+    const records = readRecords(written, toZoneContext(domain, place, service)) ?? present?.spec.records ?? [];
     const dnssec = written.dnssec ?? present?.spec.dnssec ?? false;
     return {
       domain,

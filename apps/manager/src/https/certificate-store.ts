@@ -35,9 +35,14 @@ interface DueRow extends Pick<DueCertificate, 'id' | 'name' | 'address' | 'input
 }
 
 const TERMS = { actor: SYSTEM_ACTOR, dryRun: false } as const;
-const INPUTS = `md5(concat_ws(' ', $1::text, s.virtual_ip, s.domains::text))`;
+/** Null without NAT, pairs and proxies. A name that was waiting is checked again at once when they change. */
+const WAYS_IN = `(SELECT string_agg(concat(address, public_address, paired_with), ' ' ORDER BY id) FROM address
+    WHERE coalesce(public_address, paired_with) IS NOT NULL),
+  (SELECT max(nullif(spec ->> 'publicAddress', '')) FROM mail_service),
+  (SELECT string_agg(id || revision, ' ' ORDER BY id) FROM trusted_proxy)`;
+const INPUTS = `md5(concat_ws(' ', $1::text, s.virtual_ip, s.domains::text, ${WAYS_IN}))`;
 
-const SERVICE_INPUTS = `md5(concat_ws(' ', $1::text, s.domains::text))`;
+const SERVICE_INPUTS = `md5(concat_ws(' ', $1::text, s.domains::text, ${WAYS_IN}))`;
 
 const storedOf = ({ chain, issued, progress }: DueRow): Pick<DueCertificate, 'present' | 'progress'> => ({
   present: chain === null || issued === null ? null : { chain, issued },

@@ -14,6 +14,10 @@ import { DnsChallenges } from '../dns/dns-challenges.js';
 import { balances, servicesAt } from '../sites/core/site-services.js';
 import { NODE_NOUNS, type Purpose, readAnsweringNodes } from './answering-nodes.js';
 import { type AuthoritySpec, splitList } from './authority.js';
+import { readAddressBook } from '../load-balancing/addresses/address-book.js';
+import { readMailService, readPublicMailAddress } from '../mail/model/mail-service.entity.js';
+import { isInAnyNetwork } from '../sites/model/proxy-networks.js';
+import { readProxyNetworks } from '../sites/model/trusted-proxy.js';
 
 const DNS = { timeout: 3000, tries: 2 };
 const NAMES_AT_ONCE = 10;
@@ -42,17 +46,13 @@ export class NameChecks {
 
   /** Checks the DNS records of each name, and what answers at their addresses. */
   async checkNames(wanted: WantedNames, authority: AuthoritySpec): Promise<Map<string, NameCheck>> {
-    const { names, address, purpose, thumbprint, signal } = wanted;
+    const { names, thumbprint, signal } = wanted;
     const resolver = new Resolver(DNS);
     if (authority.nameServers !== '') resolver.setServers(splitList(authority.nameServers));
-    const virtualIps = await readServiceAddresses(this.transactor.reader);
-    // The panel and a single gateway can also be reached at their nodes' own addresses.
-    const nodes = purpose === 'site' ? [] : await this.listNodes(purpose);
-    const ofNodes = nodes.flatMap(({ addresses }) => addresses.map((one) => one.address));
-    const ownAddresses = [...splitList(authority.publicAddresses), address, ...virtualIps, ...ofNodes]
-      .filter((one) => one !== '')
-      .map(canonicalAddress);
-    const context = { resolver, ownAddresses, thumbprint, port: authority.validationPort, signal };
+    const ownAddresses = await this.listOwnAddresses(wanted, authority);
+    const proxyNetworks = await readProxyNetworks(this.transactor.reader);
+    const isProxy = (address: string): boolean => isInAnyNetwork(address, proxyNetworks);
+    const context = { resolver, ownAddresses, isProxy, thumbprint, port: authority.validationPort, signal };
     const check = async (name: string): Promise<NameCheck> => {
       if (!isWildcard(name)) return checkName(name, context);
       const zone = await this.dnsChallenges.findZoneOf(name);
@@ -114,6 +114,25 @@ export class NameChecks {
     if (state === 'up' || state === 'degraded') return null;
     const answer = await fetchChallenge(names[0] ?? '', address, { thumbprint, port, signal });
     return answer === null ? `The virtual service ${service.name} does not answer yet. ${reason}` : null;
+  }
+
+  /** Lists the addresses that lead to the cluster. The first is the one to recommend for a missing DNS record. */
+  private async listOwnAddresses({ address, purpose }: WantedNames, authority: AuthoritySpec): Promise<string[]> {
+    const { reader } = this.transactor;
+    const book = await readAddressBook(reader);
+    const mail = purpose === 'mail' ? await readMailService(reader) : undefined;
+    const publicAddress = mail === undefined ? book.toPublic(address) : await readPublicMailAddress(reader, mail.spec);
+    // The panel and a single gateway can also be reached at their nodes' own addresses.
+    const nodes = purpose === 'site' ? [] : await this.listNodes(purpose);
+    return [
+      ...(publicAddress === address ? [] : [publicAddress]),
+      ...splitList(authority.publicAddresses),
+      address,
+      ...(await readServiceAddresses(reader)).flatMap((one) => [one, book.toPublic(one)]),
+      ...nodes.flatMap(({ addresses }) => addresses.map((one) => one.address)),
+    ]
+      .filter((one) => one !== '')
+      .map(canonicalAddress);
   }
 
   private async isMailServed(): Promise<boolean> {

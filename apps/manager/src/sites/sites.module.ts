@@ -11,6 +11,8 @@ import { MachinesModule } from '../fleet/machines/machines.module.js';
 import { ReportsModule } from '../fleet/node-reports/reports.module.js';
 import { ObservationsModule } from '../fleet/observations/observations.module.js';
 import { readServedCertificates } from '../https/model/read-certificates.js';
+import { AddressesModule } from '../load-balancing/addresses/addresses.module.js';
+import { AddressesService } from '../load-balancing/addresses/addresses.service.js';
 import { LoadBalancingModule } from '../load-balancing/services/load-balancing.module.js';
 import { DatabaseModule } from '../platform/database/database.module.js';
 import { SecretsModule } from '../platform/secrets/secrets.module.js';
@@ -18,6 +20,7 @@ import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { OperationsModule } from '../records/operations/operations.module.js';
 import { StoreUsers } from '../storage/stores/store-users.js';
 import { StoresModule } from '../storage/stores/stores.module.js';
+import { AddressPairs } from './core/address-pairs.js';
 import { NewSiteNodes } from './core/new-nodes.js';
 import { SiteHistory } from './core/site-history.js';
 import { SiteRows } from './core/site-rows.js';
@@ -28,6 +31,7 @@ import { SitesController } from './core/sites.controller.js';
 import { SitesService } from './core/sites.service.js';
 import { readServedCronJobs } from './cron/cron-job.js';
 import { HOSTING_STEPS } from './documents/hosting-steps.js';
+import { NAT_STEPS, readNatSections } from './documents/nat-sections.js';
 import { readHosting } from './documents/read-hosting.js';
 import { SiteSnapshots } from './documents/site-snapshots.js';
 import { HtaccessChecks } from './htaccess/htaccess-checks.service.js';
@@ -57,6 +61,7 @@ import { RollingNodes } from './rolling/rolling-nodes.js';
     SecretsModule,
     AlarmsModule,
     OperationsModule,
+    AddressesModule,
     LoadBalancingModule,
     ReportsModule,
     StoresModule,
@@ -74,6 +79,7 @@ import { RollingNodes } from './rolling/rolling-nodes.js';
     StoresModule,
   ],
   providers: [
+    AddressPairs,
     HtaccessChecks,
     SiteLogs,
     TrafficCollector,
@@ -99,7 +105,12 @@ export class SitesModule {
     sites: SitesService,
     snapshots: SiteSnapshots,
     users: StoreUsers,
+    addresses: AddressesService,
+    pairs: AddressPairs,
   ) {
+    addresses.onPairChange((...change) => pairs.provideServices(...change));
+    view.contributeSteps(NAT_STEPS);
+    view.contributeSections(readNatSections);
     view.contributeSteps(HOSTING_STEPS);
     view.contributeSections((tx, context) => readHosting(tx, context, snapshots, users));
     snapshots.contribute({ table: 'site_object', read: readServedCronJobs });

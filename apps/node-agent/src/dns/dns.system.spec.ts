@@ -24,7 +24,7 @@ function zoneOf(domain: string, file: string, signingKeyPem: string | null = nul
   const context = {
     zone: domain,
     siteNames: [domain],
-    siteAddress: '192.0.2.80',
+    siteAddresses: ['192.0.2.80'],
     nameServers: ['ns.example.net'],
     nameServerAddresses: [],
   };

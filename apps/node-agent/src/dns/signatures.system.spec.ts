@@ -25,7 +25,7 @@ function zoneOf(serial: number, siteAddress = '192.0.2.1', domain = DOMAIN): Ser
   const context = {
     zone: domain,
     siteNames: [domain],
-    siteAddress,
+    siteAddresses: [siteAddress],
     nameServers: ['ns.example.net'],
     nameServerAddresses: [],
   };

@@ -64,7 +64,7 @@ export const certificateAuthority = defineKind({
     publicAddresses: {
       type: 'text',
       label: 'Public addresses',
-      help: 'Behind NAT: the addresses at which the CA reaches the virtual IPs, separated by commas.',
+      help: 'Addresses at which the CA reaches the cluster, besides the public ones of virtual IPs, separated by commas.',
       example: '203.0.113.80',
       default: '',
     },

@@ -23,6 +23,13 @@ export const mailService = defineKind({
       example: '192.0.2.25',
       isColumn: true,
     },
+    publicAddress: {
+      type: 'text',
+      label: 'Public address',
+      help: 'Behind 1:1 NAT: the address at which the internet reaches the service. A node address brings its own.',
+      example: '203.0.113.25',
+      default: '',
+    },
     store: {
       type: 'reference',
       kind: 'store',

@@ -3,6 +3,7 @@ import { unwrap, type Schemas } from '#libs/api-client';
 import { asControlledChange, controlledQuery, idempotent, reportChange, type ControlledOptions } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { forEachOf } from '../../each.js';
+import { UsageError } from '../../exit-codes.js';
 import { asList, wholeNumber } from '../../options.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import type { Column } from '../../output/table.js';
@@ -14,15 +15,19 @@ const COLUMNS: readonly Column<Schemas['AddressView']>[] = [
   { heading: 'STATE', cell: ({ status }) => status.state },
   { heading: 'SERVICES', cell: ({ status }) => status.virtualServices.map(({ name }) => name) },
   { heading: 'DESCRIPTION', cell: ({ spec }) => spec.description },
+  { heading: 'PUBLIC', cell: ({ spec }) => spec.publicAddress ?? '' },
+  { heading: 'PAIRED WITH', cell: ({ spec }) => spec.pairedWith ?? '' },
 ];
 
 interface AddOptions extends ControlledOptions {
   readonly node?: string;
   readonly prefixLength?: number;
   readonly description?: string;
+  readonly publicAddress?: string;
+  readonly pairedWith?: string;
 }
 
-/** Adds `addresses list | show | add | remove`. */
+/** Adds `addresses list | show | add | update | remove`. */
 export function addAddresses(program: Command, sessionOf: SessionOf): void {
   const noun = program.command('addresses').description('manage virtual IPs and list the quorum IP');
 
@@ -41,19 +46,15 @@ export function addAddresses(program: Command, sessionOf: SessionOf): void {
       session.printer.object((await addressOf(session, address)).body);
     });
 
-  asControlledChange(noun.command('add <address>'))
+  withSettings(noun.command('add <address>'))
     .description('add a virtual IP to the directors')
     .option('--node <node>', 'use an address that this node already has; it cannot fail over')
-    .option('--prefix-length <bits>', 'network prefix length', wholeNumber)
-    .option('--description <text>', 'a free-text description')
     .action(async (address: string, options: AddOptions, command: Command) => {
       const session = sessionOf(command);
-      const { prefixLength, description } = options;
       const spec = {
         address,
         ...(options.node === undefined ? {} : { nodeId: await idOf('node', options.node, nodesOf(session)) }),
-        ...(prefixLength === undefined ? {} : { prefixLength }),
-        ...(description === undefined ? {} : { description }),
+        ...toSettings(options),
       };
       const params = { header: idempotent(), query: controlledQuery(options) };
       await reportChange(
@@ -61,6 +62,18 @@ export function addAddresses(program: Command, sessionOf: SessionOf): void {
         unwrap(await session.api.POST('/api/v1/addresses', { params, body: { spec } })).body,
         options,
       );
+    });
+
+  withSettings(noun.command('update <address>'))
+    .description('change an address')
+    .action(async (address: string, options: AddOptions, command: Command) => {
+      const spec = toSettings(options);
+      if (Object.keys(spec).length === 0) throw new UsageError('Name a setting to change, such as --public-address.');
+      const session = sessionOf(command);
+      const { body, etag } = await addressOf(session, address);
+      const params = { path: { id: body.id }, header: { 'If-Match': etag }, query: controlledQuery(options) };
+      const answer = await session.api.PATCH('/api/v1/addresses/{id}', { params, body: { spec } });
+      await reportChange(session, unwrap(answer).body, options);
     });
 
   asControlledChange(noun.command('remove <address...>'))
@@ -76,6 +89,22 @@ export function addAddresses(program: Command, sessionOf: SessionOf): void {
       });
     });
 }
+
+const withSettings = (command: Command): Command =>
+  asControlledChange(command)
+    .option('--prefix-length <bits>', 'network prefix length', wholeNumber)
+    .option('--public-address <address>', 'behind 1:1 NAT: the address that the internet sees, or none')
+    .option('--paired-with <address>', 'for an IPv6 address: the IPv4 address whose sites it also serves, or none')
+    .option('--description <text>', 'a free-text description');
+
+const nullIfNone = (text: string): string | null => (text === 'none' || text === '' ? null : text);
+
+const toSettings = ({ prefixLength, description, publicAddress, pairedWith }: AddOptions) => ({
+  ...(prefixLength === undefined ? {} : { prefixLength }),
+  ...(description === undefined ? {} : { description }),
+  ...(publicAddress === undefined ? {} : { publicAddress: nullIfNone(publicAddress) }),
+  ...(pairedWith === undefined ? {} : { pairedWith: nullIfNone(pairedWith) }),
+});
 
 const nodesOf = (session: Session) => (query: ListQuery) => session.api.GET('/api/v1/nodes', { params: { query } });
 const pageOf = (session: Session) => (query: ListQuery) => session.api.GET('/api/v1/addresses', { params: { query } });

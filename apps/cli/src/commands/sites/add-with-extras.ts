@@ -5,6 +5,7 @@ import { controlledQuery, type ControlledOptions, idempotent, reportChange } fro
 import { UsageError } from '../../exit-codes.js';
 import type { Session } from '../../session.js';
 import { generatePassword, installWordpress } from './wordpress/wordpress.js';
+import { listPublicAddresses } from './site-addresses.js';
 
 export interface WordpressOptions {
   /** The name of the archive. */
@@ -39,7 +40,7 @@ export async function addSiteWithExtras(
     if (uploadAccount !== null) {
       const { name, password } = uploadAccount;
       printer.note(
-        `SFTP: host ${site.spec.virtualIp}, port ${SFTP_PORT}, user ${site.name}.${name}, password ${password}`,
+        `SFTP: host ${listPublicAddresses(site).join(' or ')}, port ${SFTP_PORT}, user ${site.name}.${name}, password ${password}`,
       );
     }
   }

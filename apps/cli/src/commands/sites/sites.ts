@@ -29,6 +29,7 @@ import { addUploadAccounts } from './uploads/upload-accounts.js';
 import { addVerify } from './verify.js';
 import { byteSize, sizeText } from '../../output/sizes.js';
 import { addWordpress } from './wordpress/wordpress.js';
+import { listPublicAddresses } from './site-addresses.js';
 
 type Site = Schemas['SiteView'];
 
@@ -39,7 +40,7 @@ const COLUMNS: readonly Column<Site>[] = [
   { heading: 'USED', cell: ({ status }) => sizeText(status.usedBytes) },
   { heading: 'QUOTA', cell: ({ spec }) => (spec.quotaBytes === 0 ? 'none' : sizeText(spec.quotaBytes)) },
   { heading: 'STORE', cell: ({ spec }) => spec.store },
-  { heading: 'ADDRESS', cell: ({ spec }) => spec.virtualIp },
+  { heading: 'ADDRESS', cell: listPublicAddresses },
   { heading: 'FORECAST', cell: ({ status }) => status.forecast?.text ?? '' },
 ];
 

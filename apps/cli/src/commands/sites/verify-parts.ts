@@ -5,6 +5,7 @@ import { OperationFailed } from '../../exit-codes.js';
 import { listAll } from '../../lookup.js';
 import { safeText } from '../../output/table.js';
 import type { Session } from '../../session.js';
+import { listAllAddresses } from './site-addresses.js';
 
 type Site = Schemas['SiteView'];
 
@@ -18,6 +19,7 @@ const FAILED_RUNS: readonly Schemas['CronRunState'][] = ['missed', 'lost', 'fail
 /** Reports on the certificate of a site and on all that it owns, and fails if one of them does not work. */
 export async function verifyParts(session: Session, site: Site, domain: string): Promise<void> {
   const parts = Object.entries({
+    addresses: checkPair(site),
     certificate: await checkCertificate(site, domain),
     databases: await checkDatabases(session, site),
     'upload accounts': await checkUploads(session, site),
@@ -31,7 +33,14 @@ export async function verifyParts(session: Session, site: Site, domain: string):
     throw new OperationFailed(`These parts of the site do not work: ${failed.join(', ')}.`, undefined);
 }
 
-async function checkCertificate({ spec, status }: Site, domain: string): Promise<Finding[]> {
+/** The trial from a director uses only one address family, but the status of the site covers both. */
+function checkPair({ status: { state, reason, addresses = [] } }: { status: Partial<Site['status']> }): Finding[] {
+  const isUnserved = state === 'degraded' && addresses.length > 1 && addresses.some((one) => reason?.includes(one));
+  return isUnserved ? [{ text: reason ?? '', isFault: true }] : [];
+}
+
+async function checkCertificate(site: Site, domain: string): Promise<Finding[]> {
+  const { status } = site;
   // Managers before release 0.3 have no automatic HTTPS.
   const automatic = (status as Partial<Site['status']>).automaticHttps;
   const findings: Finding[] = [];
@@ -39,8 +48,10 @@ async function checkCertificate({ spec, status }: Site, domain: string): Promise
     findings.push({ text: `Automatic HTTPS: ${automatic.reason}`, isFault: automatic.state === 'failing' });
   if (status.certificate === null) return findings;
   const secured = automatic?.names.find(({ isSecured }) => isSecured)?.name ?? domain;
-  const { state, reason } = await visitHttps({ virtualIp: spec.virtualIp, domain: secured });
-  return [...findings, { text: reason, isFault: state === 'down' }];
+  const visits = await Promise.all(
+    listAllAddresses(site).map((virtualIp) => visitHttps({ virtualIp, domain: secured })),
+  );
+  return [...findings, ...visits.map(({ state, reason }) => ({ text: reason, isFault: state === 'down' }))];
 }
 
 async function checkDatabases(session: Session, site: Site): Promise<Finding[]> {
@@ -57,11 +68,13 @@ async function checkUploads(session: Session, site: Site): Promise<Finding[]> {
   const accounts = await listOwned<Schemas['UploadAccountView']>(session, 'upload-account', site);
   const worst = (accounts.find(({ status }) => status.state !== 'up') ?? accounts[0])?.status;
   if (worst === undefined) return [];
-  const { reason } = await visitSftp({ virtualIp: worst.address, port: worst.port });
+  const visits = await Promise.all(
+    listAllAddresses(site).map((virtualIp) => visitSftp({ virtualIp, port: worst.port })),
+  );
   // This host may be unable to reach the virtual IP, although visitors can.
   return [
     { text: `Upload accounts: ${worst.reason}`, isFault: worst.state !== 'up' },
-    { text: reason, isFault: false },
+    ...visits.map(({ reason }) => ({ text: reason, isFault: false })),
   ];
 }
 

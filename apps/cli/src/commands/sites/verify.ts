@@ -9,6 +9,7 @@ import type { Session } from '../../session.js';
 import { waitForTrial, printTrial } from '../load-balancing/check-trials.js';
 import { siteOf } from './lookup/find-site.js';
 import { verifyParts } from './verify-parts.js';
+import { listAllAddresses } from './site-addresses.js';
 
 type Site = Schemas['SiteView'];
 
@@ -42,12 +43,14 @@ async function verifySite(session: Session, site: Site): Promise<void> {
   if (object === null) return;
   const trial = await waitForTrial(session, object);
   const domain = (spec.domains[0] ?? '').replace(/^\*\./, 'www.');
-  const visited = await visit({ virtualIp: spec.virtualIp, domain: domainToASCII(domain) });
+  const visits = await Promise.all(
+    listAllAddresses(site).map((virtualIp) => visit({ virtualIp, domain: domainToASCII(domain) })),
+  );
   try {
     printTrial(session, trial, false);
   } finally {
     session.printer.note(object.visit.reason);
-    session.printer.note(visited.reason);
+    for (const { reason } of visits) session.printer.note(reason);
   }
   await verifyParts(session, site, domainToASCII(domain));
 }

@@ -8,7 +8,22 @@ import { IsLine, IsTags, Nullable, Optional } from '../../platform/http/bodies/t
 import { ADDRESS_PURPOSES, ADDRESS_STATES, type AddressPurpose, type AddressState } from './address.js';
 import { IsAddress, IsAddressOfNetwork } from '../../platform/http/bodies/is-address.js';
 
-export class AddressSpec {
+/** The fields that decide which addresses are published. */
+export class AddressPublication {
+  /** Behind 1:1 NAT: the IPv4 address at which the internet reaches this one. Zones and clients get it instead. */
+  @ApiPropertyOptional({ type: 'string', nullable: true, default: null })
+  @Nullable()
+  @IsAddress()
+  publicAddress?: string | null;
+
+  /** For an IPv6 address: one of the cluster's IPv4 addresses. A site at either address is served at both. */
+  @ApiPropertyOptional({ type: 'string', nullable: true, default: null })
+  @Nullable()
+  @IsAddress()
+  pairedWith?: string | null;
+}
+
+export class AddressSpec extends AddressPublication {
   /** An IPv4 or IPv6 address. It may include the prefix length, as in `192.0.2.80/24`. */
   @ApiProperty({ example: '192.0.2.80' })
   @IsAddressOfNetwork()
@@ -51,7 +66,7 @@ export class CreateAddress {
   spec!: AddressSpec;
 }
 
-export class AddressSpecPatch {
+export class AddressSpecPatch extends AddressPublication {
   @ApiPropertyOptional({ type: 'integer', minimum: 1, maximum: 128 })
   @Optional()
   @IsInt()
@@ -110,6 +125,14 @@ export class AddressSpecView {
   /** The node whose own address this is. Null for a virtual IP, which directors hold. */
   @ApiProperty({ type: 'string', nullable: true })
   nodeId!: string | null;
+
+  /** Behind 1:1 NAT: the IPv4 address at which the internet reaches this one. Zones and clients get it instead. */
+  @ApiProperty({ type: 'string', nullable: true })
+  publicAddress!: string | null;
+
+  /** For an IPv6 address: one of the cluster's IPv4 addresses. A site at either address is served at both. */
+  @ApiProperty({ type: 'string', nullable: true })
+  pairedWith!: string | null;
 }
 
 export class AddressUse {

@@ -27,4 +27,12 @@ export class AddressEntity extends TaggedEntity {
   /** The node whose own address this is. Null for a virtual IP. The node may have been removed. */
   @Column('char', { length: 26, nullable: true })
   nodeId!: string | null;
+
+  /** Behind 1:1 NAT: the IPv4 address at which the internet reaches this one. Zones and clients get it instead. */
+  @Column('text', { nullable: true })
+  publicAddress!: string | null;
+
+  /** For an IPv6 address: one of the cluster's IPv4 addresses. A site at either address is served at both. */
+  @Column('text', { nullable: true })
+  pairedWith!: string | null;
 }

@@ -16,7 +16,7 @@ const Routes = objectRoutes({
     list: "Lists the cluster's addresses and the services that use them.",
     get: 'Shows an address.',
     create: "Adds a virtual IP and configures it on a director, or lets services use a node's own address.",
-    patch: 'Changes the description, tags, prefix length or preferred director of an address.',
+    patch: 'Changes the settings or tags of an address.',
     remove: 'Removes a virtual IP that no service uses.',
   },
 });
@@ -59,6 +59,8 @@ function toAddressView(row: AddressEntity, services: readonly ServiceAt[], seen?
       description,
       preferredDirectorId: row.preferredDirectorId,
       nodeId: row.nodeId,
+      publicAddress: row.publicAddress,
+      pairedWith: row.pairedWith,
     },
     status: { state, virtualServices: users, carriers: seen?.carriers ?? [], conflict: seen?.conflict ?? null },
   };

@@ -20,6 +20,7 @@ import { assertHostAddress } from './network-places.js';
 import { findAddressUser } from './address-users.js';
 import { checkNodeAddress } from './node-addresses.js';
 import { addressInUse, takenBy } from './taken.js';
+import { applyPublication } from './publication.js';
 
 /** Computes the state in SQL for the list filter. It must match `toAddressView`. */
 const STATE = `CASE WHEN purpose = 'quorum-ip' THEN 'quorum' WHEN node_id IS NOT NULL OR EXISTS (
@@ -45,6 +46,8 @@ const audited = ({
   tags,
   preferredDirectorId,
   nodeId,
+  publicAddress,
+  pairedWith,
 }: AddressEntity): object => ({
   address,
   prefixLength,
@@ -53,17 +56,29 @@ const audited = ({
   tags,
   preferredDirectorId,
   nodeId,
+  publicAddress,
+  pairedWith,
 });
+
+/** Runs within the change that pairs an IPv6 address or ends its pair, and can refuse that change. */
+type PairListener = (tx: EntityManager, actor: Actor, terms: ChangeTerms, address: string) => Promise<void>;
 
 /** Manages the cluster's virtual IPs, its node addresses and the reserved quorum IP. */
 @Injectable()
 export class AddressesService {
+  private pairListener: PairListener | undefined;
+
   constructor(
     private readonly transactor: Transactor,
     private readonly machines: MachineDirectory,
     private readonly managerAddresses: ManagerAddresses,
     private readonly clock: Clock,
   ) {}
+
+  /** The module of the sites calls this at startup. */
+  onPairChange(listener: PairListener): void {
+    this.pairListener = listener;
+  }
 
   list(query: AddressesQuery): Promise<Page<AddressEntity>> {
     const { address } = query;
@@ -86,6 +101,7 @@ export class AddressesService {
       title: `Add the ${typeof input.spec.nodeId === 'string' ? 'node address' : 'virtual IP'} ${input.spec.address}`,
       work: async (tx) => {
         const object = await this.add(tx, input.spec, input.tags ?? [], '/spec', id);
+        if (object.pairedWith !== null) await this.pairListener?.(tx, actor, terms, object.address);
         return { subject: subjectOf(object), before: null, after: audited(object), object };
       },
     };
@@ -109,19 +125,21 @@ export class AddressesService {
     await this.assertDirector(tx, spec.preferredDirectorId ?? null, at);
     assertNoPreference(spec, at);
     await this.assertFree(tx, address, nodeId, `${at}/address`);
-    return tx.save(
-      tx.create(AddressEntity, {
-        id: id ?? newId(this.clock.now()),
-        address,
-        family,
-        prefixLength,
-        purpose: 'virtual-ip',
-        description: spec.description ?? '',
-        tags,
-        preferredDirectorId: spec.preferredDirectorId ?? null,
-        nodeId,
-      }),
-    );
+    const row = tx.create(AddressEntity, {
+      id: id ?? newId(this.clock.now()),
+      address,
+      family,
+      prefixLength,
+      purpose: 'virtual-ip',
+      description: spec.description ?? '',
+      tags,
+      preferredDirectorId: spec.preferredDirectorId ?? null,
+      nodeId,
+      publicAddress: null,
+      pairedWith: null,
+    });
+    await applyPublication(tx, row, spec, at);
+    return tx.save(row);
   }
 
   modification(
@@ -151,7 +169,10 @@ export class AddressesService {
         assertPrefixFits(address.prefixLength, address.family, '/spec');
         if (input.spec?.prefixLength !== undefined && address.nodeId === null)
           await assertHostAddress(tx, address, '/spec/prefixLength');
+        const formerPartner = address.pairedWith;
+        await applyPublication(tx, address, input.spec ?? {}, '/spec');
         const object = await tx.save(address);
+        if (object.pairedWith !== formerPartner) await this.pairListener?.(tx, actor, terms, object.address);
         return { subject: subjectOf(object), before, after: audited(object), object };
       },
     };
@@ -174,6 +195,7 @@ export class AddressesService {
         if (user !== null)
           throw new DomainError('address-in-use', `The ${user.title} uses ${object.address}.`, { hint: user.hint });
         await tx.delete(AddressEntity, { id });
+        await tx.update(AddressEntity, { pairedWith: object.address }, { pairedWith: null });
         return { subject: subjectOf(object), before: audited(object), after: null, object };
       },
     };

@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { TypedRecord } from '#libs/dns';
 import { listMailRecords } from '#libs/mail';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
-import { readMailService } from './mail-service.entity.js';
+import { readMailService, readPublicMailAddress } from './mail-service.entity.js';
 import { findMailObstacle, readMailObjects } from './site-mail.js';
 
 type RecordsOfSite = (siteId: string, site: Pick<SiteEntity, 'domains' | 'state'>) => TypedRecord[];
@@ -11,9 +11,10 @@ type RecordsOfSite = (siteId: string, site: Pick<SiteEntity, 'domains' | 'state'
 export async function readMailRecords(tx: EntityManager, siteIds: readonly string[]): Promise<RecordsOfSite> {
   const service = (await readMailService(tx))?.spec;
   if (service === undefined) return () => [];
+  const address = await readPublicMailAddress(tx, service);
   const domainsOf = await readMailObjects(tx, 'mail-domain', siteIds);
   return (siteId, site) => [
-    { name: service.hostName, type: 'A', value: service.address },
+    { name: service.hostName, type: 'A', value: address },
     ...domainsOf(siteId)
       .filter(({ name }) => findMailObstacle(name, site) === null)
       .flatMap(({ name, spec }) => listMailRecords(name, spec, service.hostName)),

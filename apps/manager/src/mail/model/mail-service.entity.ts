@@ -1,11 +1,13 @@
 import { Entity, type EntityManager } from 'typeorm';
 import { MAIL_PORTS, type ServedMailRelay, SITES_LOGIN } from '#libs/contracts';
 import { SpecEntity } from '../../changes/kinds/spec.entity.js';
-import { readEntities } from '../../platform/database/prepared.js';
+import { preparedRows, readEntities } from '../../platform/database/prepared.js';
 
 export interface MailServiceSpec {
   readonly hostName: string;
   readonly address: string;
+  /** Empty or missing if the service has none of its own. */
+  readonly publicAddress?: string;
   /** The id of the store that has the queue. The manager adds the fields below. */
   readonly store: string;
   /** Null if the address is a node's own. The service then runs on that node only. */
@@ -28,6 +30,14 @@ export const NEWEST_MAIL_SERVICE = 'ORDER BY id DESC LIMIT 1';
 export async function readMailService(tx: EntityManager): Promise<MailServiceEntity | undefined> {
   const [service] = await readEntities(tx, MailServiceEntity, NEWEST_MAIL_SERVICE);
   return service;
+}
+
+/** Reads the address that belongs in DNS, and from which other mail servers see the service connect. */
+export async function readPublicMailAddress(tx: EntityManager, spec: MailServiceSpec): Promise<string> {
+  if (spec.publicAddress) return spec.publicAddress;
+  const sql = 'SELECT public_address AS "publicAddress" FROM address WHERE address = $1';
+  const [row] = await preparedRows<{ publicAddress: string | null }>(tx, sql, [spec.address]);
+  return row?.publicAddress ?? spec.address;
 }
 
 /** Describes the service as the relay through which the sites send mail. */

@@ -15,6 +15,9 @@ import { inAsciiForm } from '../address-input.js';
 const EXAMPLE_QUEUE_ID = '4Zq8Xk2Jt9z1xyQ';
 
 export class MailServiceStatusView {
+  /** The address to which the host name must resolve, and which needs the reverse DNS entry. */
+  publicAddress!: string;
+
   @ApiProperty({ enum: OBSERVED_STATES, enumName: 'ObservedState' })
   state!: ObservedState;
 
@@ -108,9 +111,11 @@ export class MailTraceView {
 }
 
 const kind = kindOf('mail-service');
+const optionalAddress = z.string().refine((text) => text === '' || isIPv4(text), 'must be an IPv4 address');
 const rules = {
   hostName: inAsciiForm(mailDomainName),
-  address: z.string().refine((text) => text === '' || isIPv4(text), 'must be an IPv4 address'),
+  address: optionalAddress,
+  publicAddress: optionalAddress,
 };
 
 export const mailServiceApi: KindApi = {

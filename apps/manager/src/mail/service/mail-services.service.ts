@@ -10,7 +10,7 @@ import { ManagerAddresses } from '../../fleet/cluster/manager-addresses.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import { httpsStatusOf } from '../../https/model/https-status.js';
 import { readCertificateRecords, readThumbprint } from '../../https/model/read-certificates.js';
-import { MailServiceEntity, type MailServiceSpec } from '../model/mail-service.entity.js';
+import { MailServiceEntity, type MailServiceSpec, readPublicMailAddress } from '../model/mail-service.entity.js';
 import { readMailRelay } from '../model/mail-relay.entity.js';
 import { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
 import { freeUids } from '../../sites/core/site-rows.js';
@@ -50,8 +50,9 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
     return views.map((view, index) => ({ ...view, status: statuses[index] }));
   }
 
-  override hint({ spec: { hostName, address } }: MailServiceEntity): string {
-    return `${hostName} must resolve to ${address}. Ask your network provider for the reverse DNS entry, too.`;
+  override async hint({ spec }: MailServiceEntity): Promise<string> {
+    const address = await readPublicMailAddress(this.services.transactor.reader, spec);
+    return `${spec.hostName} must resolve to ${address}. Ask your network provider for the reverse DNS entry, too.`;
   }
 
   protected override async completeSpec(
@@ -98,6 +99,7 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
       nodes: nodes.map(({ name }) => name),
       holder: holder?.name ?? null,
       queuedCount,
+      publicAddress: await readPublicMailAddress(transactor.reader, service.spec),
       certificate: httpsStatusOf([service.spec.hostName], record, hasAuthority, clock.now()),
     };
   }

@@ -19,6 +19,7 @@ export async function moveAddresses(
     // The prefix length can differ also for an address that stays.
     await moveServiceAddress(tx, from, to, networkOf(to, own)?.prefixLength ?? hostPrefixLength(familyOf(to)));
   }
+  for (const [from, to] of moves) if (from !== to) await movePublication(tx, from, to);
   // The director then checks that no other host has an address before it assigns it.
   await tx.query(
     `INSERT INTO unasked_address SELECT id FROM address WHERE purpose = 'virtual-ip' ON CONFLICT DO NOTHING`,
@@ -58,6 +59,13 @@ async function moveServiceAddress(tx: EntityManager, from: string, to: string, p
      UPDATE address SET address = $2, prefix_length = $3, revision = revision + 1 WHERE address = $1`,
     [from, to, prefixLength],
   );
+}
+
+/** A pair stays together. A public address is dropped, because it leads to the address that was lost. */
+async function movePublication(tx: EntityManager, from: string, to: string): Promise<void> {
+  await tx.query('UPDATE address SET paired_with = $2 WHERE paired_with = $1', [from, to]);
+  await tx.query('UPDATE address SET public_address = NULL WHERE address = $1', [to]);
+  await tx.query(`UPDATE mail_service SET spec = spec - 'publicAddress' WHERE spec->>'address' = $1`, [to]);
 }
 
 /** The services that the manager created are named after their address, such as `web-192-0-2-80`. */

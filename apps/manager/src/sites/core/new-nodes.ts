@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { OBSERVATION_TTL_SECONDS } from '#libs/contracts';
+import { familyOf } from '#libs/domain';
 import type { EntityManager } from 'typeorm';
 import { ChangesService } from '../../changes/changes.service.js';
 import { RealServersService } from '../../load-balancing/services/real-servers/real-servers.service.js';
@@ -11,6 +12,8 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { balances, servicesAt, SiteServices } from './site-services.js';
+import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
+import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
 
 const INTERVAL_MS = 10_000;
 const SITE_PORTS = [80, 443];
@@ -27,6 +30,7 @@ export class NewSiteNodes extends BackgroundLoop {
     private readonly services: VirtualServiceRepository,
     private readonly servers: RealServersService,
     private readonly siteServices: SiteServices,
+    private readonly machines: MachineDirectory,
     private readonly changes: ChangesService,
     private readonly transactor: Transactor,
   ) {
@@ -87,15 +91,24 @@ export class NewSiteNodes extends BackgroundLoop {
       tx,
       `SELECT DISTINCT virtual_ip AS address FROM site WHERE state <> 'archived'`,
     );
-    const services = await servicesAt(tx, places.map(({ address }) => address)); // prettier-ignore
+    const book = await readAddressBook(tx);
+    const machines = await this.machines.list(tx);
+    const canServe = (id: string, address: string): boolean =>
+      machines.some((node) => node.id === id && node.addresses.some((own) => familyOf(own) === familyOf(address)));
+    const addresses = places.flatMap(({ address }) => book.listPair(address)).filter((one) => canServe(nodeId, one));
+    const services = await servicesAt(tx, addresses);
     const servers = await this.services.serversOf(services.map(({ id }) => id), tx); // prettier-ignore
     const ports = [...SITE_PORTS, ...(await this.siteServices.readFurtherPorts(tx))];
     return services
       .filter((service) => ports.some((port) => balances(service, port)))
-      .flatMap(({ id, name }) => {
+      .flatMap(({ id, name, address }) => {
         const own = servers.filter(({ virtualServiceId }) => virtualServiceId === id);
         const present = new Set(own.map((server) => server.nodeId));
-        if (present.has(nodeId) || [...given].some((other) => !present.has(other))) return [];
+        if (
+          present.has(nodeId) ||
+          [...given].some((other) => !present.has(other) && (address === null || canServe(other, address)))
+        )
+          return [];
         const like = own.find((server) => server.nodeId !== null);
         const spec =
           like === undefined

@@ -13,6 +13,7 @@ import { VirtualServicesService } from '../../load-balancing/services/virtual-se
 import type { Actor } from '../../platform/actor/actor.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 
 /** A virtual IP with sites. */
 export interface SitePlace {
@@ -51,12 +52,14 @@ export class SiteServices {
 
   /** Creates the missing virtual services and reuses existing ones. Returns advice for the user. */
   async provide(tx: EntityManager, actor: Actor, terms: ChangeTerms, places: readonly SitePlace[]): Promise<string[]> {
-    const addresses = [...new Set(places.map(({ virtualIp }) => virtualIp))];
+    const book = await readAddressBook(tx);
+    const addresses = [...new Set(places.flatMap(({ virtualIp }) => book.listPair(virtualIp)))];
     const present = await servicesAt(tx, addresses);
     const direct = await readDirectAddresses(tx, 'app-server');
     const advice: string[] = [];
     for (const virtualIp of addresses.filter((address) => !direct.has(address))) {
-      const needsTls = places.some((place) => place.virtualIp === virtualIp && place.needsTls);
+      const pair = book.listPair(virtualIp);
+      const needsTls = places.some((place) => pair.includes(place.virtualIp) && place.needsTls);
       const here = present.filter((service) => (service.addresses ?? [service.address]).includes(virtualIp));
       const [http, https] = [80, 443].map((port) => here.find((service) => balances(service, port)));
       if (http === undefined || (needsTls && https === undefined)) {

@@ -29,7 +29,10 @@ export class ServedSites {
     return this.folderFaults.get(`${storeId} ${name}`);
   }
 
-  readCondition({ id, state, storeId, name }: Pick<SiteEntity, 'id' | 'state' | 'storeId' | 'name'>): SiteCondition {
+  readCondition(
+    { id, state, storeId, name }: Pick<SiteEntity, 'id' | 'state' | 'storeId' | 'name'>,
+    addressFault?: string,
+  ): SiteCondition {
     if (state === 'archived') return { state: 'down', reason: 'It is archived.', nodes: [] };
     const nodes = this.nodes.map(({ machine, sites }): SiteNodeView => {
       const toView = (serving: ServingState, reason: string, since: string | null = null): SiteNodeView => ({
@@ -54,7 +57,8 @@ export class ServedSites {
     });
     const served = summary(nodes);
     const warning = this.nodes.map(({ sites }) => sites.get(id)?.warning).find((one) => one !== undefined);
-    const fault = this.findDirectoryFault({ storeId, name }) ?? (served.state === 'up' ? warning : undefined);
+    const fault =
+      this.findDirectoryFault({ storeId, name }) ?? (served.state === 'up' ? (addressFault ?? warning) : undefined);
     if (fault === undefined) return { ...served, nodes };
     return { state: served.state === 'up' ? 'degraded' : served.state, reason: fault, nodes };
   }

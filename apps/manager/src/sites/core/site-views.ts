@@ -20,6 +20,8 @@ import type { CertificateStatusView, SitesQuery, SiteView } from './site.dto.js'
 import type { SiteEntity } from '../model/site.entity.js';
 import { ServedSites } from './site-status.js';
 import { SiteHistory } from './site-history.js';
+import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
+import { AddressPairs } from './address-pairs.js';
 
 /** Builds the API views of sites, with the same number of queries for any number of sites. */
 @Injectable()
@@ -30,6 +32,7 @@ export class SiteViews {
     private readonly usage: StoreUsage,
     private readonly history: SiteHistory,
     private readonly moves: SiteMoveRepository,
+    private readonly pairs: AddressPairs,
     private readonly clock: Clock,
   ) {}
 
@@ -49,18 +52,24 @@ export class SiteViews {
       );
       return [...copied.map(({ id }) => id), ...(await this.moves.open()).map(({ siteId }) => siteId)];
     }
-    const served = new ServedSites(await this.reports.readAll());
-    const active = await preparedRows<Pick<SiteEntity, 'id' | 'name' | 'state' | 'storeId'>>(
+    const active = await preparedRows<Pick<SiteEntity, 'id' | 'name' | 'state' | 'storeId' | 'virtualIp'>>(
       reader,
-      `SELECT id, name, state, store_id AS "storeId" FROM site WHERE state = 'active'`,
+      `SELECT id, name, state, store_id AS "storeId", virtual_ip AS "virtualIp" FROM site WHERE state = 'active'`,
     );
-    return active.filter((site) => served.readCondition(site).state !== 'up').map(({ id }) => id);
+    const machines = await this.reports.readAll();
+    const served = new ServedSites(machines);
+    const pairFaults = await this.pairs.findFaults(active, await readAddressBook(reader), machines);
+    return active
+      .filter((site) => served.readCondition(site).state !== 'up' || pairFaults.has(site.virtualIp))
+      .map(({ id }) => id);
   }
 
   /** `isBrief` leaves out the certificates' chains. */
   async views(sites: readonly SiteEntity[], isBrief = false): Promise<SiteView[]> {
     const machines = await this.reports.readAll();
     const served = new ServedSites(machines);
+    const book = await readAddressBook(this.transactor.reader);
+    const pairFaults = await this.pairs.findFaults(sites, book, machines);
     const phpReports = new PhpReports(machines);
     const free = new Map(
       machines.flatMap(({ report }) => report?.stores ?? []).map(({ id, freeBytes }) => [id, freeBytes]),
@@ -89,7 +98,7 @@ export class SiteViews {
       const { description, quotaBytes, quotaFiles, virtualIp, php, state, archivedAt } = site;
       const store = stores.get(site.storeId);
       const { usedBytes = null, usedFiles = null } = store?.used.get(name) ?? {};
-      const condition = served.readCondition(site);
+      const condition = served.readCondition(site, pairFaults.get(virtualIp));
       const move = moves.get(id);
       return {
         id,
@@ -123,6 +132,8 @@ export class SiteViews {
         status: {
           state: condition.state,
           reason: condition.reason,
+          addresses: book.listPair(virtualIp),
+          publicAddresses: book.listPublished(virtualIp),
           nodes: [...condition.nodes],
           php: phpReports.readStatus(id),
           usedBytes,

@@ -343,11 +343,19 @@ export class SiteMoveView {
 }
 
 export class SiteStatusView {
-  /** `degraded` means that only some nodes serve the site, or that its store reports a problem with its directory. */
+  /** `degraded` means that only some nodes or addresses serve the site, or that its directory has a problem. */
   @ApiProperty({ enum: OBSERVED_STATES, enumName: 'ObservedState' })
   state!: ObservedState;
 
   reason!: string;
+
+  /** The site's virtual IP, and the address that is paired with it. */
+  @ApiProperty({ type: [String], example: ['10.0.0.80', '2001:db8::80'] })
+  addresses!: string[];
+
+  /** The same addresses as the internet sees them. They belong in the DNS records of the site's domains. */
+  @ApiProperty({ type: [String], example: ['203.0.113.80', '2001:db8::80'] })
+  publicAddresses!: string[];
 
   /** Disk usage as counted by the quota. Null if the store has not reported it. */
   @ApiProperty({ type: 'integer', format: 'int64', nullable: true })

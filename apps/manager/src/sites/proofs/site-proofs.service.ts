@@ -8,6 +8,7 @@ import { Transactor } from '../../platform/database/transactor.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import { SitesService } from '../core/sites.service.js';
 import { Rehearsal } from '../../platform/database/rehearsal.js';
+import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 
 const TIMEOUT_MS = 5000;
 
@@ -22,11 +23,16 @@ export class SiteProofs {
     private readonly rehearsal: Rehearsal,
   ) {}
 
-  /** Fetches the site through its virtual IP. */
+  /** Fetches the site through its virtual IP, and through the address that is paired with it. */
   async visit(id: string): Promise<Visit> {
     this.rehearsal.refuse('visit virtual IPs, at which the original cluster answers');
     const site = await this.sites.get(id);
-    return visit({ virtualIp: site.virtualIp, domain: hostOf(site), from: 'the manager' });
+    const pair = (await readAddressBook(this.transactor.reader)).listPair(site.virtualIp);
+    const visits = await Promise.all(
+      pair.map((virtualIp) => visit({ virtualIp, domain: hostOf(site), from: 'the manager' })),
+    );
+    const worst = (['down', 'unknown'] as const).find((state) => visits.some((one) => one.state === state));
+    return { state: worst ?? 'up', reason: visits.map(({ reason }) => reason).join(' ') };
   }
 
   /** Starts the test as a health check trial, and returns the id of its operation. */

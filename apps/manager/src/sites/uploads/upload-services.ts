@@ -11,6 +11,7 @@ import type { Actor } from '../../platform/actor/actor.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
 import { balances, freeName, type FurtherServices, servicesAt } from '../core/site-services.js';
 import { ACCOUNTS_IN_USE } from './upload-account.js';
+import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 
 export const UPLOAD_PORTS: Readonly<Record<UploadProtocol, number>> = { sftp: SFTP_PORT, ftps: FTPS_PORT };
 /** A service with this tag and no other is deleted when no account needs it, because its servers would all be down. */
@@ -66,7 +67,9 @@ async function readNeeds(tx: EntityManager): Promise<Need[]> {
     tx,
     `SELECT s.virtual_ip AS address, bool_or((a.spec ->> 'ftps')::boolean) AS "hasFtps" FROM ${ACCOUNTS_IN_USE} GROUP BY 1 ORDER BY 1`,
   );
-  return rows.flatMap(({ address, hasFtps }): Need[] => [
+  const book = await readAddressBook(tx);
+  const places = rows.flatMap((row) => book.listPair(row.address).map((address) => ({ ...row, address })));
+  return places.flatMap(({ address, hasFtps }): Need[] => [
     { address, protocol: 'sftp' },
     ...(hasFtps ? [{ address, protocol: 'ftps' } as const] : []),
   ]);

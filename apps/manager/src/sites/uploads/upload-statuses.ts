@@ -14,6 +14,7 @@ import { judgeUploadServers } from './upload-condition.js';
 import { UploadIdentity } from './upload-identity.js';
 import { serves, UPLOAD_PORTS } from './upload-services.js';
 import { readDirectAddresses } from '../../load-balancing/addresses/read-addresses.js';
+import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 
 export type StatusLookup = (account: UploadAccount, site: OwningSite) => UploadAccountStatusView;
 
@@ -41,7 +42,9 @@ export class UploadStatuses {
       [accounts.map(({ siteId }) => siteId)],
     );
     const addresses = new Map(sites.map(({ id, address }) => [id, address]));
-    const services = (await servicesAt(reader, [...addresses.values()])).filter(({ isEnabled }) => isEnabled);
+    const book = await readAddressBook(reader);
+    const served = sites.flatMap(({ address }) => book.listPair(address));
+    const services = (await servicesAt(reader, served)).filter(({ isEnabled }) => isEnabled);
     const nodes = await this.reports.readAll();
     const direct = await readDirectAddresses(reader, 'app-server');
     const identity = await this.identity.read(reader);
@@ -62,10 +65,16 @@ export class UploadStatuses {
     };
     return ({ name, spec }, site) => {
       const address = addresses.get(site.id) ?? '';
+      const judgeAt = (one: string): ServerCondition => judge(site, one, spec.ftps ? ['sftp', 'ftps'] : ['sftp']);
+      const condition = judgeAt(address);
+      const fault = book
+        .listPair(address)
+        .map(judgeAt)
+        .find(({ state }) => state !== 'up');
       return {
-        ...judge(site, address, spec.ftps ? ['sftp', 'ftps'] : ['sftp']),
+        ...(condition.state === 'up' && fault !== undefined ? { ...fault, state: 'degraded' } : condition),
         login: uploadLoginOf(site.name, name),
-        address,
+        address: book.toPublic(address),
         port: SFTP_PORT,
         hasPassword: spec.password !== null,
         hostKeys,

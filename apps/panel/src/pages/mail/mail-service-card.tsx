@@ -18,7 +18,8 @@ export function MailServiceCard(): ReactElement {
       none={t.noService}
       describe={({ spec, status }) => (
         <>
-          <StateLabel state={status.state} /> {t.summary(spec.hostName, spec.address, status.holder)} {status.reason}
+          <StateLabel state={status.state} /> {t.summary(spec.hostName, status.publicAddress, status.holder)}{' '}
+          {status.reason}
         </>
       )}
       more={({ id, status: { certificate } }) => (

@@ -116,6 +116,9 @@ function Settings({ site }: { site: Site }): ReactElement {
     <DescriptionList isCompact isHorizontal isFluid>
       <Fact term={t.domains}>{spec.domains.join(', ')}</Fact>
       <Fact term={t.virtualIp}>{spec.virtualIp}</Fact>
+      {status.publicAddresses.join() !== spec.virtualIp && (
+        <Fact term={t.publicAddresses}>{status.publicAddresses.join(', ')}</Fact>
+      )}
       <Fact term={t.user}>{t.userIs(name, uid)}</Fact>
       <Fact term={t.store}>{spec.store}</Fact>
       {status.forecast !== null && <Fact term={texts.storage.forecast}>{status.forecast.text}</Fact>}

@@ -78,6 +78,12 @@ export const clustering = {
     description: 'Description',
     prefix: 'Prefix length',
     prefixHelp: 'The prefix length of the director’s network. Leave empty for a single address (32 or 128).',
+    publicAddress: 'Public IP',
+    publicAddressHelp: 'Only behind 1:1 NAT: what the internet sees. DNS zones and FTPS clients get this one instead.',
+    publicAs: (address: string) => `Public: ${address}`,
+    pairedWith: 'Paired with',
+    pairedWithHelp: 'One of the cluster’s IPv4 addresses. Its sites are then served and published at both.',
+    pairOf: (address: string) => `Paired with ${address}`,
     empty: 'No addresses yet',
     emptyWhy:
       'A virtual IP is the address that clients connect to. A director carries it and forwards the connections to real servers.',

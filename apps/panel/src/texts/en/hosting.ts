@@ -134,6 +134,7 @@ export const hosting = {
     used: 'Used',
     of: (used: string, quota: string) => `${used} of ${quota}`,
     virtualIp: 'Virtual IP',
+    publicAddresses: 'Addresses for DNS',
     store: 'Store',
     php: 'PHP',
     phpOn: 'PHP scripts are executed',

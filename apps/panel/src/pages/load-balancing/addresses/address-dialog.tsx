@@ -25,12 +25,16 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
   const [prefix, setPrefix] = useState(present === null ? '' : String(present.spec.prefixLength));
   const [description, setDescription] = useState(present?.spec.description ?? '');
   const [directorId, setDirectorId] = useState(present?.spec.preferredDirectorId ?? '');
+  const [publicAddress, setPublicAddress] = useState(present?.spec.publicAddress ?? '');
+  const [pairedWith, setPairedWith] = useState(present?.spec.pairedWith ?? '');
   const { data } = useQuery(nodesQuery);
   const trackOperation = useTrackOperation();
   const directors = (data?.items ?? []).filter(({ spec }) => spec.roles.includes('director'));
   // Also accept an address with a prefix length, as lists show it: 192.0.2.80/24.
   const [ip = '', length = prefix] = address.trim().split('/');
+  const isIpv6 = ip.includes(':');
   const settings = {
+    ...(isIpv6 ? { pairedWith: pairedWith.trim() || null } : { publicAddress: publicAddress.trim() || null }),
     description,
     preferredDirectorId: directorId === '' ? null : directorId,
     ...(length.trim() === '' ? {} : { prefixLength: Number(length) }),
@@ -85,6 +89,23 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
           </FormSelect>
         )}
       </Field>
+      {isIpv6 ? (
+        <TextField
+          label={t.pairedWith}
+          help={t.pairedWithHelp}
+          value={pairedWith}
+          onChange={setPairedWith}
+          pointer="/spec/pairedWith"
+        />
+      ) : (
+        <TextField
+          label={t.publicAddress}
+          help={t.publicAddressHelp}
+          value={publicAddress}
+          onChange={setPublicAddress}
+          pointer="/spec/publicAddress"
+        />
+      )}
       <TextField label={t.description} value={description} onChange={setDescription} pointer="/spec/description" />
     </FormDialog>
   );

@@ -27,9 +27,14 @@ const columnsWith = (nodes: readonly Schemas['NodeView'][]): Column<Address>[] =
     heading: t.address,
     value: ({ spec }) => `${spec.address}/${spec.prefixLength}`,
     cell: ({ spec }) => (
-      <strong>
-        {spec.address}/{spec.prefixLength}
-      </strong>
+      <div>
+        {' '}
+        <strong>
+          {spec.address}/{spec.prefixLength}
+        </strong>
+        {spec.publicAddress !== null && <div className="soft">{t.publicAs(spec.publicAddress)}</div>}
+        {spec.pairedWith !== null && <div className="soft">{t.pairOf(spec.pairedWith)}</div>}
+      </div>
     ),
   },
   { heading: t.purpose, value: ({ spec }) => t.purposes[spec.purpose] },
