@@ -124,6 +124,7 @@ it('reconciles forwarding before addresses, data before roles, and writers befor
     'IPVS table',
     'packet marks',
     'network',
+    'hairpin rules',
     'health checks',
     'failover between directors',
     'site moves',

@@ -9,6 +9,7 @@ export const MACHINE_PARTS = [
   'service-watches',
   'ipvs-settings',
   'network',
+  'hairpin',
   'ipvs-table',
   'packet-marks',
   'health-checks',

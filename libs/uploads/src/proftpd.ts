@@ -1,4 +1,4 @@
-import { FTPS_PASSIVE_PORTS, type UploadProtocol } from '#libs/contracts';
+import { FTPS_PASSIVE_PORTS, type NatAddress, type UploadProtocol } from '#libs/contracts';
 
 /** An upload account as ProFTPD sees it. */
 export interface UploadLogin {
@@ -28,32 +28,54 @@ export interface ProftpdPlaces {
 }
 
 /** Renders the configuration of one server. It names no account, so a change of accounts needs no reload. */
-export function renderProftpd(protocol: UploadProtocol, port: number, places: ProftpdPlaces): string {
-  const { own, roots, blockList, loginLog, errorLog, transferLog } = places;
+export function renderProftpd(
+  protocol: UploadProtocol,
+  port: number,
+  places: ProftpdPlaces,
+  behindNat: readonly NatAddress[],
+): string {
+  const { own, errorLog } = places;
+  const settings = renderHostSettings(protocol, places);
+  // The answer to PASV names an address, which a router cannot rewrite inside TLS.
+  const virtualHosts = (protocol === 'ftps' ? behindNat : []).map(
+    ({ address, publicAddress }) => `<VirtualHost ${address}>
+Port ${port}
+MasqueradeAddress ${publicAddress}
+${settings}</VirtualHost>
+`,
+  );
   return `# Written by Directorate's node agent.
 ModulePath /usr/lib/proftpd
 LoadModule mod_wrap2.c
 LoadModule mod_wrap2_file.c
+LoadModule ${protocol === 'sftp' ? 'mod_sftp.c' : 'mod_tls.c'}
 ServerType standalone
-ServerIdent off
 Port ${port}
 # The server listens on all addresses. Without an address of its own, it would not start unless the host name resolves.
 DefaultAddress 127.0.0.1
 DefaultServer on
 UseReverseDNS off
-User nobody
-Group nogroup
 PidFile "${own}/pid"
 ScoreboardFile "${own}/scoreboard"
 ControlsEngine off
-DelayEngine off
-
+MaxInstances 200
 SystemLog "${errorLog}"
+# The format has no text that the client chooses, so a client cannot get another address blocked.
+LogFormat logins "%a %m %s %{note:mod_sftp.nonfatal-attempt}"
+
+${settings}${virtualHosts.join('')}`;
+}
+
+/** Renders the settings that a virtual host does not inherit from the main server. */
+function renderHostSettings(protocol: UploadProtocol, places: ProftpdPlaces): string {
+  const { own, roots, blockList, loginLog, transferLog } = places;
+  return `ServerIdent off
+User nobody
+Group nogroup
+DelayEngine off
 SyslogLevel notice
 TransferLog "${transferLog}"
 WtmpLog off
-# The format has no text that the client chooses, so a client cannot get another address blocked.
-LogFormat logins "%a %m %s %{note:mod_sftp.nonfatal-attempt}"
 ExtendedLog "${loginLog}" AUTH logins
 WrapEngine on
 WrapTables file:/dev/null "file:${blockList}"
@@ -64,7 +86,6 @@ AuthGroupFile "${own}/groups"
 RequireValidShell off
 UseFtpUsers off
 AllowEmptyPasswords off
-MaxInstances 200
 MaxConnectionsPerHost 20
 MaxClientsPerUser 20
 TimeoutLogin 60
@@ -104,8 +125,7 @@ ${protocol === 'sftp' ? renderSftp(places) : renderFtps(places)}
 `;
 }
 
-const renderSftp = ({ own, keyFiles }: ProftpdPlaces): string => `LoadModule mod_sftp.c
-SFTPEngine on
+const renderSftp = ({ own, keyFiles }: ProftpdPlaces): string => `SFTPEngine on
 ${keyFiles.map((file) => `SFTPHostKey "${file}"`).join('\n')}
 SFTPAuthMethods publickey password
 SFTPAuthorizedUserKeys "file:${own}/keys/%u"
@@ -114,8 +134,7 @@ MaxLoginAttempts 12
 # Clients send the mode of the local file, with which nginx often could not read the upload.
 SFTPOptions IgnoreSFTPUploadPerms IgnoreSCPUploadPerms IgnoreSFTPSetOwners IgnoreFIFOs NoHostkeyRotation`;
 
-const renderFtps = ({ keyFiles: [file = ''] }: ProftpdPlaces): string => `LoadModule mod_tls.c
-TLSEngine on
+const renderFtps = ({ keyFiles: [file = ''] }: ProftpdPlaces): string => `TLSEngine on
 TLSRequired on
 TLSProtocol TLSv1.2 TLSv1.3
 TLSECCertificateFile "${file}"

@@ -7,6 +7,7 @@ import { NETWORK_CHECK_MS } from '../machine-state/pace.js';
 import { trackPrivateDevice } from '../machine/machine-facts.js';
 import { StateDirectory } from '../shared/state-directory.js';
 import { AddressWatch, type AddressWatchOptions } from './address-watch.js';
+import { HairpinPart } from './hairpin.part.js';
 import { NetworkPart } from './network.part.js';
 import { Segment } from './segment.js';
 import { NetworkChanges } from './settings/network-changes.js';
@@ -66,7 +67,7 @@ export function networkFeature(
     start: { beforeApply: () => networkChanges.start(), afterApply: () => addressWatch.start() },
     stop: { loops: () => addressWatch.stop(), afterCommands: () => networkChanges.stop() },
     earlyParts: [new OutboundFilterPart(host.commands, directory)],
-    parts: [networkPart],
+    parts: [networkPart, new HairpinPart(host.commands, directory)],
     commands: {
       'addresses.ask': async ({ addresses }) => ({ answers: await segment.probeAddresses(addresses) }),
       'network.change': (order, { commandId }) => networkChanges.change(order, commandId),

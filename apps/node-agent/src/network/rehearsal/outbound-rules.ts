@@ -1,14 +1,10 @@
 import { SITE_UIDS } from '#libs/domain';
 
-export const OUTBOUND_TABLE = 'inet directorate_rehearsal';
-export const REMOVE_OUTBOUND_RULES = `add table ${OUTBOUND_TABLE}\ndelete table ${OUTBOUND_TABLE}\n`;
-
 /**
  * Renders nftables rules that let only these users start a connection to another host. The host's own services keep
  * DNS, DHCP and NTP. Packets are rejected and not dropped, so that a page which calls an API fails instead of hanging.
  */
-export const renderOutboundRules = (allowedUids: readonly number[]): string => `${REMOVE_OUTBOUND_RULES}
-table ${OUTBOUND_TABLE} {
+export const renderOutboundRules = (allowedUids: readonly number[]): string => `
   chain refuse {
     meta l4proto tcp reject with tcp reset
     reject
@@ -21,6 +17,4 @@ table ${OUTBOUND_TABLE} {
     udp dport { 53, 67, 123, 547 } accept
     tcp dport { 53, 853 } accept
     meta skuid != { ${allowedUids.join(', ')} } goto refuse
-  }
-}
-`;
+  }`;

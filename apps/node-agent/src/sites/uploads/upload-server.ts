@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import type { UploadProtocol } from '#libs/contracts';
+import type { NatAddress, UploadProtocol } from '#libs/contracts';
 import { type BackgroundProcess, killProftpdSession, listProftpdSessions } from '#libs/host';
 import { type ProftpdPlaces, renderProftpd, type UploadLogin } from '#libs/uploads';
 import type { RestartOutcome, RunningProgram } from '../../daemons/running-program.js';
@@ -72,12 +72,12 @@ export class UploadServer {
   }
 
   /** Keeps the server running with these private keys. Returns why it is not running, or null. */
-  async run(keys: readonly string[]): Promise<string | null> {
+  async run(keys: readonly string[], behindNat: readonly NatAddress[]): Promise<string | null> {
     const { protocol } = this;
     await this.revoked.check();
     const files = new Map(keys.map((key, index) => [`${this.places.own}/key-${index}`, key]));
     const places = { ...this.places, keyFiles: [...files.keys()] };
-    files.set(this.configurationFile(), renderProftpd(protocol, this.options.ports[protocol], places));
+    files.set(this.configurationFile(), renderProftpd(protocol, this.options.ports[protocol], places, behindNat));
     const digest = createHash('sha256')
       .update(JSON.stringify([...files]))
       .digest('hex');

@@ -73,7 +73,7 @@ export class UploadsPart implements MachinePart {
           const logins = listLogins(sections?.sites?.served ?? [], protocol, this.options.stores);
           if (await server.setLogins(logins)) steps.push(`update the ${title} accounts`);
         }
-        const fault = await server.run(keys);
+        const fault = await server.run(keys, sections?.nat?.sites ?? []);
         observed.push({ protocol, fault: fault === null ? null : oneLine(fault, 500) });
       } catch (error) {
         failures.push({ subject: `${title} server`, message: messageOf(error) });

@@ -401,6 +401,27 @@ describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real
     expect([await isListening('ftps'), await worksBySftp()]).toEqual([false, true]);
   });
 
+  it('are told the public address of their virtual IP for passive FTPS, under the same rules', async () => {
+    await serve([ada, { ...bob, ftps: true }]);
+    const worksBySftp = await openSession();
+    const tls = ['--ssl-reqd', '--insecure', '--disable-epsv', '--ftp-skip-pasv-ip'];
+    const neighbour = { address: '127.0.0.81', publicAddress: '127.0.113.81' };
+    const cases = [
+      { sites: [neighbour], announced: '127,0,0,80' },
+      { sites: [neighbour, { address: VIRTUAL_IP, publicAddress: '127.0.113.80' }], announced: '127,0,113,80' },
+    ];
+    for (const { sites, announced } of cases) {
+      document = { ...document, sections: { ...document.sections, nat: { sites, mail: null } } };
+      await reconcile();
+      await expect.poll(() => isListening('ftps')).toBe(true);
+      const dialogue = await curl('shop.bob', 'html/nat', ...tls, '-T', path('local file'), '-D', '-');
+      expect(dialogue).toMatch(new RegExp(`Passive Mode \\(${announced},19[5-9],.*226 `, 's'));
+      expect(await curl('shop.bob', '%2Fblog/html/config.php', ...tls)).toContain('denied');
+      expect(await curl('shop.bob', 'html/')).toContain('Access denied: 550');
+    }
+    expect(await worksBySftp()).toBe(true);
+  });
+
   it('get a new server after a crash, which no session outlives', async () => {
     await serve([ada]);
     const works = await openSession();
