@@ -118,6 +118,12 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'scenarios/storage/replica/serving-suite.ts',
   },
   {
+    pattern: /^public-addresses\.md: .* --paired-with /,
+    count: 1,
+    needs: 'IPv6',
+    runBy: 'e2e/sites/public-addresses.e2e-spec.ts',
+  },
+  {
     pattern: /^storage\.md: directorate stores examine /,
     count: 1,
     needs: 'an NFS server',

@@ -18,6 +18,7 @@ export const FEATURES = {
   'sites/php': [],
   'sites/htaccess': [],
   'sites/logs': [],
+  'sites/proxies': [],
   'sites/wordpress': [],
   'sites/backups': [],
   https: ['libs/acme'],
