@@ -92,6 +92,16 @@ describe('the check of a name before an order', () => {
     expect(await check('in.caa.test')).toEqual({ isReady: true, allowedIssuers: ['other.example'] });
   });
 
+  it('passes a name at a trusted proxy whose IPv6 address the manager cannot reach, but needs one right answer', async () => {
+    const context = { resolver: dns.resolver, ownAddresses: [], isProxy: () => true, thumbprint, port };
+    const checkAtProxy = (name: string) => checkName(name, { ...context, signal: new AbortController().signal });
+    await dns.point('proxied.test', '::1');
+    expect(await checkAtProxy('proxied.test')).toMatchObject({ isReady: false, isTransient: true });
+    await dns.point('proxied.test', '127.0.0.1');
+    expect(await checkAtProxy('proxied.test')).toMatchObject({ isReady: true });
+    expect(await checkAtProxy('stranger.test')).toMatchObject({ isReady: false, isTransient: false });
+  });
+
   it('follows the redirect of a CDN to HTTPS', async () => {
     const cdn = createTlsServer(pebble.tls, ({ url = '' }, answer) =>
       answer.end(`${url.split('/').at(-1) ?? ''}.${thumbprint}`),

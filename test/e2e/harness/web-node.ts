@@ -50,6 +50,11 @@ export class WebNode {
     name: string,
     address: string,
     ports: WebPorts,
+    more: {
+      readonly sections?: readonly string[];
+      readonly addresses?: readonly string[];
+      readonly reportsSites?: boolean;
+    } = {},
   ): Promise<WebNode> {
     const root = await mkdtemp(join(tmpdir(), 'dtest-web-'));
     await chmod(root, 0o755);
@@ -61,8 +66,11 @@ export class WebNode {
     ];
     const machine = await HandMachine.join(manager, stores, name);
     const node = new WebNode(address, machine, { state: root, run: root, www: root, http, https });
-    const facts = { agentVersion: '0.3.0', sections: ['mounts', 'sites', 'challenges', 'sms'] };
-    const addresses = [{ address, prefixLength: 8 }];
+    const facts = {
+      agentVersion: '0.3.0',
+      sections: ['mounts', 'sites', 'challenges', 'sms', ...(more.sections ?? [])],
+    };
+    const addresses = [address, ...(more.addresses ?? [])].map((one) => ({ address: one, prefixLength: 8 }));
     await manager.query(
       `UPDATE machine SET facts = '${JSON.stringify(facts)}', addresses = '${JSON.stringify(addresses)}' WHERE name = '${name}'`,
     );
@@ -72,8 +80,16 @@ export class WebNode {
       if (type === 'machine-state.apply') await node.apply((payload as { state: MachineState }).state);
       await machine.answer(redis, commandId, type === 'addresses.ask' ? { result: { answers: [] } } : {});
     });
+    const since = new Date().toISOString();
+    const describeSites = () =>
+      more.reportsSites === true
+        ? { sites: node.served.map(({ id }) => ({ id, state: 'serving' as const, detail: '', since })) }
+        : {};
     const report = (): Promise<void> =>
-      machine.report(redis, machine.machineReport({ ...facts, roles: ['app-server'], addresses: observed }));
+      machine.report(
+        redis,
+        machine.machineReport({ ...facts, ...describeSites(), roles: ['app-server'], addresses: observed }),
+      );
     await report();
     node.reporter = setInterval(() => void report().catch(() => undefined), REPORT_EVERY_MS);
     return node;
@@ -104,7 +120,7 @@ export class WebNode {
       accessRulesOf: () => undefined,
       hasCertificate: () => true,
     });
-    const text = renderNginx(sites, this.places, sections.challenges).text.replace(
+    const text = renderNginx(sites, this.places, sections.challenges, sections.trustedProxies).text.replace(
       'worker_processes auto',
       'worker_processes 1',
     );
