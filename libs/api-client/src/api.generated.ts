@@ -468,7 +468,9 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
+        /** Shows the cluster: its name, topology, quorum IP, and the free space of the manager's storage. */
         get: operations["cluster.get"];
+        /** Sets up the cluster, or later changes its name, topology or quorum IP. A new quorum IP is sent to every node. */
         put: operations["cluster.setUp"];
         post?: never;
         delete?: never;
@@ -484,6 +486,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
+        /** Lists the manager's addresses from which the quorum IP can be chosen. */
         get: operations["cluster.candidates"];
         put?: never;
         post?: never;
@@ -551,7 +554,7 @@ export interface paths {
         delete: operations["addresses.remove"];
         options?: never;
         head?: never;
-        /** Changes the description, tags, prefix length or preferred director of an address. */
+        /** Changes the settings or tags of an address. */
         patch: operations["addresses.patch"];
         trace?: never;
     };
@@ -1387,6 +1390,43 @@ export interface paths {
         head?: never;
         /** Changes an upload account. Removing a key or changing the password ends its open sessions. */
         patch: operations["uploadAccounts.patch"];
+        trace?: never;
+    };
+    "/api/v1/trusted-proxies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the trusted proxies. */
+        get: operations["trustedProxies.list"];
+        put?: never;
+        /** Adds a CDN or a load balancer from which sites accept a visitor's address and scheme. */
+        post: operations["trustedProxies.create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/trusted-proxies/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows a trusted proxy. */
+        get: operations["trustedProxies.get"];
+        put?: never;
+        post?: never;
+        /** Deletes a trusted proxy. */
+        delete: operations["trustedProxies.remove"];
+        options?: never;
+        head?: never;
+        /** Changes a trusted proxy. */
+        patch: operations["trustedProxies.patch"];
         trace?: never;
     };
     "/api/v1/dns-services": {
@@ -2695,6 +2735,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
+        /** Asks the nodes for the backups of the site's files and databases. Changes nothing. */
         post: operations["siteBackups.examine"];
         delete?: never;
         options?: never;
@@ -2711,6 +2752,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
+        /** Lists one directory in a backup of the site's files. Changes nothing. */
         post: operations["siteBackups.browse"];
         delete?: never;
         options?: never;
@@ -2725,6 +2767,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
+        /** Shows the last three restores and extra backups of the past week. A user with only a grant sees their own. */
         get: operations["siteBackups.listRuns"];
         put?: never;
         post?: never;
@@ -2743,6 +2786,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
+        /** Backs up the site's files and databases now. */
         post: operations["siteBackups.create"];
         delete?: never;
         options?: never;
@@ -2759,6 +2803,10 @@ export interface paths {
         };
         get?: never;
         put?: never;
+        /**
+         * Replaces the site's pages, databases and DNS records with those of a backup, and brings back deleted mail. The log
+         *     of the operation says where the previous pages and databases are kept.
+         */
         post: operations["siteBackups.restore"];
         delete?: never;
         options?: never;
@@ -2807,6 +2855,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
+        /** Lists the configuration revisions, newest first. */
         get: operations["revisions.list"];
         put?: never;
         post?: never;
@@ -2823,6 +2872,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
+        /** Shows a revision with the whole configuration at that time. */
         get: operations["revisions.get"];
         put?: never;
         post?: never;
@@ -2839,6 +2889,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
+        /** Compares this revision with another one, field by field. */
         get: operations["revisions.compare"];
         put?: never;
         post?: never;
@@ -2857,6 +2908,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
+        /** Restores the whole configuration of a revision. Objects keep their ids. */
         post: operations["revisions.restore"];
         delete?: never;
         options?: never;
@@ -2873,6 +2925,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
+        /** Undoes one revision. Fails if a newer revision changed the same objects. */
         post: operations["revisions.undo"];
         delete?: never;
         options?: never;
@@ -4731,6 +4784,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
+        /** Reads the repositories back, repairs them, and restores the sites into a scratch place. Live data is not changed. */
         post: operations["backupVerifications.create"];
         delete?: never;
         options?: never;
@@ -6120,6 +6174,52 @@ export interface components {
         SetManagerPair: {
             spec: components["schemas"]["ManagerPairSpec"];
         };
+        /**
+         * @description `virtual-ip`: used for hosted services. `quorum-ip`: reserved for the cluster's own traffic.
+         * @enum {string}
+         */
+        AddressPurpose: "virtual-ip" | "quorum-ip";
+        AddressSpecView: {
+            /** @example 192.0.2.80 */
+            address: string;
+            family: components["schemas"]["AddressFamily"];
+            prefixLength: number;
+            /** @description `virtual-ip`: used for hosted services. `quorum-ip`: reserved for the cluster's own traffic. */
+            purpose: components["schemas"]["AddressPurpose"];
+            /** @description The director that holds the address while that director is healthy. Null means the first eligible director. */
+            preferredDirectorId: string | null;
+            /** @description The node whose own address this is. Null for a virtual IP, which directors hold. */
+            nodeId: string | null;
+            /** @description Behind 1:1 NAT: the IPv4 address at which the internet reaches this one. Zones and clients get it instead. */
+            publicAddress: string | null;
+            /** @description For an IPv6 address: one of the cluster's IPv4 addresses. A site at either address is served at both. */
+            pairedWith: string | null;
+            description: string;
+        };
+        /** @enum {string} */
+        AddressState: "free" | "in-use" | "quorum";
+        AddressUse: {
+            /** @example shop */
+            name: string;
+            id: string;
+        };
+        AddressCarrier: {
+            /** @example director-1 */
+            name: string;
+            id: string;
+        };
+        AddressStatus: {
+            state: components["schemas"]["AddressState"];
+            /** @description The virtual services at this address. */
+            virtualServices: components["schemas"]["AddressUse"][];
+            /**
+             * @description The nodes that currently answer for this address. More than one means that it is moving, or that there is a
+             *     conflict.
+             */
+            carriers: components["schemas"]["AddressCarrier"][];
+            /** @description Describes an address conflict, with the MAC address of the other host. Null if no node reports a conflict. */
+            conflict: string | null;
+        };
         AddressView: {
             /**
              * @description ULID
@@ -6139,15 +6239,47 @@ export interface components {
              *     ]
              */
             tags: string[];
+            spec: components["schemas"]["AddressSpecView"];
+            status: components["schemas"]["AddressStatus"];
             /** Format: date-time */
             createdAt: string;
             /** Format: date-time */
             updatedAt: string;
         };
-        /** @enum {string} */
-        AddressPurpose: "virtual-ip" | "quorum-ip";
-        /** @enum {string} */
-        AddressState: "free" | "in-use" | "quorum";
+        AddressSpec: {
+            /**
+             * @description Behind 1:1 NAT: the IPv4 address at which the internet reaches this one. Zones and clients get it instead.
+             * @default null
+             */
+            publicAddress?: string | null;
+            /**
+             * @description For an IPv6 address: one of the cluster's IPv4 addresses. A site at either address is served at both.
+             * @default null
+             */
+            pairedWith?: string | null;
+            /**
+             * @description An IPv4 or IPv6 address. It may include the prefix length, as in `192.0.2.80/24`.
+             * @example 192.0.2.80
+             */
+            address: string;
+            /**
+             * @description The prefix length with which the director configures the address. Defaults to 32 for IPv4 and 128 for IPv6.
+             * @example 24
+             */
+            prefixLength?: number;
+            /**
+             * @default
+             * @example Shop
+             */
+            description?: string;
+            /**
+             * @description The director that holds the address while that director is healthy. Null means the first eligible director.
+             * @default null
+             */
+            preferredDirectorId?: string | null;
+            /** @description The node that already has this address as its own. Such a node address never moves to another node. */
+            nodeId?: string | null;
+        };
         CreateAddress: {
             /**
              * @example [
@@ -6155,6 +6287,28 @@ export interface components {
              *     ]
              */
             tags?: string[];
+            spec: components["schemas"]["AddressSpec"];
+        };
+        AddressSpecPatch: {
+            /**
+             * @description Behind 1:1 NAT: the IPv4 address at which the internet reaches this one. Zones and clients get it instead.
+             * @default null
+             */
+            publicAddress?: string | null;
+            /**
+             * @description For an IPv6 address: one of the cluster's IPv4 addresses. A site at either address is served at both.
+             * @default null
+             */
+            pairedWith?: string | null;
+            prefixLength?: number;
+            /**
+             * @description The director that holds the address while that director is healthy. Null means the first eligible director.
+             * @default null
+             */
+            preferredDirectorId?: string | null;
+            /** @description For a node address: the node that has it now, such as the replacement of a removed node. */
+            nodeId?: string | null;
+            description?: string;
         };
         PatchAddress: {
             /**
@@ -6163,6 +6317,7 @@ export interface components {
              *     ]
              */
             tags?: string[];
+            spec?: components["schemas"]["AddressSpecPatch"];
         };
         RoutedAddressView: {
             /**
@@ -7747,6 +7902,280 @@ export interface components {
              */
             maxPauseSeconds?: number;
         };
+        SiteCertificateView: {
+            /** @description Always null, because the key is never returned. */
+            key: string | null;
+            chain: string;
+            redirect: boolean;
+        };
+        /** @enum {string} */
+        HttpsMode: "enabled" | "redirect" | "disabled";
+        /** @enum {string} */
+        SiteState: "active" | "suspended" | "archived";
+        SitePhpSettings: {
+            /**
+             * @description By default, each node uses the newest version that it has.
+             * @example 8.2
+             */
+            version?: string | null;
+            /** @description `memory_limit`: the memory of one request. */
+            memoryLimitMegabytes?: number | null;
+            /** @description `upload_max_filesize` and `post_max_size`. The default is 128. */
+            uploadLimitMegabytes?: number | null;
+            /** @description `max_execution_time`. */
+            timeLimitSeconds?: number | null;
+            /** @description `max_input_vars`. */
+            maxInputVars?: number | null;
+            /** @description `opcache.memory_consumption`. */
+            opcacheMegabytes?: number | null;
+            /** @description `session.gc_maxlifetime`: how long an unused session is kept at least. */
+            sessionLifetimeSeconds?: number | null;
+            /** @description `display_errors`. */
+            displayErrors?: boolean | null;
+            /** @description False removes `open_basedir`, which makes large applications faster. The default is true. */
+            openBasedir?: boolean | null;
+        };
+        SiteLimitsSpec: {
+            /**
+             * @description The memory of PHP and cron jobs together. Above it, the kernel kills the site's largest process.
+             * @default 2048
+             */
+            memoryMegabytes?: number;
+            /**
+             * @description 100 is one core. With 0, the site has no limit, and busy sites get equal shares.
+             * @default 0
+             */
+            cpuPercent?: number;
+            /**
+             * @description Processes and threads.
+             * @default 256
+             */
+            processes?: number;
+            /**
+             * @description How many PHP requests run at once. Further requests wait.
+             * @default 16
+             */
+            phpWorkers?: number;
+            /**
+             * @description How many recipients the site may send mail to. With 0, it cannot send mail.
+             * @default 100
+             */
+            mailsPerHour?: number;
+        };
+        SiteSpecView: {
+            /**
+             * @description The domains in ASCII (Punycode) form.
+             * @example [
+             *       "xn--bcher-kva.example"
+             *     ]
+             */
+            domains: string[];
+            /** @example main */
+            store: string;
+            /** Format: int64 */
+            quotaBytes: number;
+            quotaFiles: number;
+            /** @example 192.0.2.80 */
+            virtualIp: string;
+            certificate: components["schemas"]["SiteCertificateView"] | null;
+            automaticHttps: components["schemas"]["HttpsMode"];
+            state: components["schemas"]["SiteState"];
+            description: string;
+            php: boolean;
+            documentRoot: string;
+            usesApache: boolean;
+            /** @description Only the settings that the site has chosen. */
+            phpSettings: components["schemas"]["SitePhpSettings"];
+            /** @description All limits, including those that have their default. */
+            limits: components["schemas"]["SiteLimitsSpec"];
+            keepsFilesOpen: boolean;
+        };
+        /** @enum {string} */
+        SiteServingState: "serving" | "suspended" | "paused" | "failed" | "waiting" | "unknown";
+        SiteNodeView: {
+            /** @example node-1 */
+            name: string;
+            state: components["schemas"]["SiteServingState"];
+            /** Format: date-time */
+            since: string | null;
+            nodeId: string;
+            reason: string;
+        };
+        CertificateStatusView: {
+            /** @description The names for which the certificate is valid. */
+            names: string[];
+            /** @example Let’s Encrypt */
+            issuer: string;
+            /** Format: date-time */
+            notBefore: string;
+            /** Format: date-time */
+            expiresAt: string;
+        };
+        /** @enum {string} */
+        SiteMovePhase: "waiting" | "copying" | "pausing" | "finishing" | "switching" | "resuming" | "moved" | "failed" | "cancelled";
+        SiteMoveView: {
+            /**
+             * @description The target store.
+             * @example fast
+             */
+            store: string;
+            phase: components["schemas"]["SiteMovePhase"];
+            operationId: string;
+        };
+        SiteCopyView: {
+            /**
+             * @description The store that holds the copy.
+             * @example main
+             */
+            store: string;
+            /**
+             * Format: date-time
+             * @description When the site left that store.
+             */
+            since: string;
+            /**
+             * Format: date-time
+             * @description When the copy is deleted automatically.
+             */
+            until: string | null;
+        };
+        /** @enum {string} */
+        SiteLimitName: "memoryMegabytes" | "cpuPercent" | "processes" | "phpWorkers" | "mailsPerHour";
+        LimitHitView: {
+            limit: components["schemas"]["SiteLimitName"];
+            /** @example node-1 */
+            node: string;
+            /**
+             * Format: date-time
+             * @description When the site last reached this limit on this node.
+             */
+            at: string;
+        };
+        UnenforcedLimitsView: {
+            /** @example node-1 */
+            node: string;
+            reason: string;
+        };
+        SitePhpStatusView: {
+            /**
+             * @description The versions of PHP that every reporting app server has, from the oldest to the newest.
+             * @example [
+             *       "8.2"
+             *     ]
+             */
+            versions: string[];
+            /** @description The limits that the site has reached within the last day, newest first. */
+            limitHits: components["schemas"]["LimitHitView"][];
+            /** @description The app servers that do not enforce the limits on memory, CPU and processes. */
+            unenforcedOn: components["schemas"]["UnenforcedLimitsView"][];
+        };
+        /**
+         * @description `off`: the manager orders no certificate. `waiting`: no name has a certificate yet. `partial`: some names have.
+         *     `failing`: no CA accepts the order, or the renewal is overdue.
+         * @enum {string}
+         */
+        HttpsState: "off" | "waiting" | "partial" | "secured" | "failing";
+        HttpsNameView: {
+            /**
+             * @description In ASCII (Punycode) form.
+             * @example www.shop.example
+             */
+            name: string;
+            /** @description Whether a valid certificate covers the name. */
+            isSecured: boolean;
+            /** @description Why the name cannot be ordered or renewed. Null if nothing is known against it. */
+            reason: string | null;
+        };
+        HttpsStatusView: {
+            /**
+             * @description `off`: the manager orders no certificate. `waiting`: no name has a certificate yet. `partial`: some names have.
+             *     `failing`: no CA accepts the order, or the renewal is overdue.
+             */
+            state: components["schemas"]["HttpsState"];
+            names: components["schemas"]["HttpsNameView"][];
+            /**
+             * @description The name of the CA that issued the certificate.
+             * @example letsencrypt
+             */
+            authority: string | null;
+            /** @description Explains the state. Empty if it is `secured`. */
+            reason: string;
+            /** Format: date-time */
+            renewsAt: string | null;
+            /**
+             * Format: date-time
+             * @description When the manager next checks the names or tries an order. Null if nothing is waiting.
+             */
+            nextCheckAt: string | null;
+        };
+        BackupTimesView: {
+            /**
+             * Format: date-time
+             * @description When the last complete backup was made. Null if there is none, or if the node's agent is older than 0.4.
+             */
+            backedUpAt: string | null;
+            /**
+             * Format: date-time
+             * @description When a backup was last restored as a test, and found to be complete. Null if that has never happened.
+             */
+            verifiedAt: string | null;
+            /** @description Whether the last test restore failed. The alarm `backup-unverified` has the reason. */
+            hasFailedVerification: boolean;
+        };
+        SiteBackupStatusView: {
+            /** @description The oldest times of the site's databases. Empty databases are not backed up. Null if the site has no database. */
+            databases: components["schemas"]["BackupTimesView"] | null;
+            /** @description The site's files and mail. */
+            files: components["schemas"]["BackupTimesView"];
+        };
+        SiteStatusView: {
+            /** @description `degraded` means that only some nodes or addresses serve the site, or that its directory has a problem. */
+            state: components["schemas"]["ObservedState"];
+            /**
+             * @description The site's virtual IP, and the address that is paired with it.
+             * @example [
+             *       "10.0.0.80",
+             *       "2001:db8::80"
+             *     ]
+             */
+            addresses: string[];
+            /**
+             * @description The same addresses as the internet sees them. They belong in the DNS records of the site's domains.
+             * @example [
+             *       "203.0.113.80",
+             *       "2001:db8::80"
+             *     ]
+             */
+            publicAddresses: string[];
+            /**
+             * Format: int64
+             * @description Disk usage as counted by the quota. Null if the store has not reported it.
+             */
+            usedBytes: number | null;
+            usedFiles: number | null;
+            /**
+             * @description When the site will fill its quota, or its store if that comes first, at its current growth. Null if not within a
+             *     year, or not known yet.
+             */
+            forecast: components["schemas"]["StoreForecastView"] | null;
+            /** @description The site's state on each node that serves sites. */
+            nodes: components["schemas"]["SiteNodeView"][];
+            /** @description The certificate in use, whether uploaded or automatic. */
+            certificate: components["schemas"]["CertificateStatusView"] | null;
+            /** @description The move in progress. Null if there is none. */
+            move: components["schemas"]["SiteMoveView"] | null;
+            /** @description Copies on previous stores, which are kept so that moving back is quick. */
+            copies: components["schemas"]["SiteCopyView"][];
+            reason: string;
+            php: components["schemas"]["SitePhpStatusView"];
+            automaticHttps: components["schemas"]["HttpsStatusView"];
+            backup: components["schemas"]["SiteBackupStatusView"];
+            /**
+             * Format: date-time
+             * @description When the site was deleted. Null unless it is archived.
+             */
+            archivedAt: string | null;
+        };
         SiteView: {
             /**
              * @description ULID
@@ -7766,20 +8195,121 @@ export interface components {
              *     ]
              */
             tags: string[];
-            /** @example bücher.example */
+            /**
+             * @description The first domain, in Unicode form.
+             * @example bücher.example
+             */
             title: string;
+            /** @description The uid of the site's user, which is the same on all nodes. */
             uid: number;
+            spec: components["schemas"]["SiteSpecView"];
+            status: components["schemas"]["SiteStatusView"];
             /** Format: date-time */
             createdAt: string;
             /** Format: date-time */
             updatedAt: string;
         };
         /** @enum {string} */
-        SiteState: "active" | "suspended" | "archived";
-        /** @enum {string} */
         SiteSelection: "unhealthy" | "moved";
+        SiteCertificateSpec: {
+            /**
+             * @description The certificate chain in PEM format: the site's certificate first, then the intermediate certificates.
+             * @example -----BEGIN CERTIFICATE-----
+             *     …
+             */
+            chain: string;
+            /**
+             * @description The private key in PEM format, without a password. It is never returned. If absent or null, the stored key is kept.
+             * @example null
+             */
+            key?: string | null;
+            /**
+             * @description If true, HTTP requests are redirected to HTTPS.
+             * @default false
+             */
+            redirect?: boolean;
+        };
+        SiteSpec: {
+            /** @default  */
+            description?: string;
+            /**
+             * @description Name of the store that holds the site's files; the default store if absent. To change it later, move the site.
+             * @example main
+             */
+            store?: string;
+            /**
+             * Format: int64
+             * @description The disk quota. 0 means no limit.
+             * @default 0
+             * @example 10737418240
+             */
+            quotaBytes?: number;
+            /**
+             * @description The most files and directories that the site may have. 0 means no limit.
+             * @default 0
+             */
+            quotaFiles?: number;
+            /**
+             * @description The address at which visitors reach the site; the cluster's first virtual IP if absent.
+             * @example 192.0.2.80
+             */
+            virtualIp?: string;
+            /**
+             * @description Whether PHP files are run.
+             * @default true
+             */
+            php?: boolean;
+            /**
+             * @description The directory below `html` that is served. Empty for `html` itself.
+             * @default
+             * @example public
+             */
+            documentRoot?: string;
+            /**
+             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
+             * @default false
+             */
+            usesApache?: boolean;
+            /**
+             * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always
+             *     replaced by renaming a new file over the old file, as rsync does.
+             * @default false
+             */
+            keepsFilesOpen?: boolean;
+            /**
+             * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
+             * @default null
+             */
+            certificate?: components["schemas"]["SiteCertificateSpec"] | null;
+            /**
+             * @description Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also
+             *     redirects HTTP to HTTPS for the names that have one.
+             * @default enabled
+             * @enum {string}
+             */
+            automaticHttps?: "enabled" | "redirect" | "disabled";
+            /**
+             * @description Visitors of a `suspended` site get a page that says it is suspended.
+             * @default active
+             * @enum {string}
+             */
+            state?: "active" | "suspended";
+            /**
+             * @description The site's domains, in any common form, such as `Bücher.example` or `https://www.shop.example/`. Each is also
+             *     served with `www.`. The first is the site's display name.
+             * @example [
+             *       "shop.example"
+             *     ]
+             */
+            domains: string[];
+            phpSettings?: components["schemas"]["SitePhpSettings"];
+            limits?: components["schemas"]["SiteLimitsSpec"];
+        };
         CreateSite: {
-            /** @example shop */
+            /**
+             * @description The name of the site's Linux user and directory. It cannot be changed. Derived from the first domain if absent.
+             * @example shop
+             */
             name?: string;
             /**
              * @example [
@@ -7787,22 +8317,103 @@ export interface components {
              *     ]
              */
             tags?: string[];
+            spec: components["schemas"]["SiteSpec"];
         };
         MadeSiteView: {
             /** @example shop */
             name: string;
             /** @example shop.example */
             title: string;
+            id: string;
         };
         CreatedSitesView: {
+            /** @description Null in a dry run. */
             operation: components["schemas"]["OperationView"] | null;
+            /** @description The sites, in the order of the request. */
             items: components["schemas"]["MadeSiteView"][];
+            /** @description In a dry run, what each node would do. */
             plan: components["schemas"]["MachinePlanView"][] | null;
             impact: components["schemas"]["ImpactView"] | null;
+            /** @description Advice on what to do next. Null if there is none. */
             hint: string | null;
         };
         CreateSites: {
             sites: components["schemas"]["CreateSite"][];
+        };
+        SiteSpecPatch: {
+            /** @default  */
+            description?: string;
+            /**
+             * @description Name of the store that holds the site's files; the default store if absent. To change it later, move the site.
+             * @example main
+             */
+            store?: string;
+            /**
+             * Format: int64
+             * @description The disk quota. 0 means no limit.
+             * @default 0
+             * @example 10737418240
+             */
+            quotaBytes?: number;
+            /**
+             * @description The most files and directories that the site may have. 0 means no limit.
+             * @default 0
+             */
+            quotaFiles?: number;
+            /**
+             * @description The address at which visitors reach the site; the cluster's first virtual IP if absent.
+             * @example 192.0.2.80
+             */
+            virtualIp?: string;
+            /**
+             * @description Whether PHP files are run.
+             * @default true
+             */
+            php?: boolean;
+            /**
+             * @description The directory below `html` that is served. Empty for `html` itself.
+             * @default
+             * @example public
+             */
+            documentRoot?: string;
+            /**
+             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
+             * @default false
+             */
+            usesApache?: boolean;
+            /**
+             * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always
+             *     replaced by renaming a new file over the old file, as rsync does.
+             * @default false
+             */
+            keepsFilesOpen?: boolean;
+            /**
+             * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
+             * @default null
+             */
+            certificate?: components["schemas"]["SiteCertificateSpec"] | null;
+            /**
+             * @description Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also
+             *     redirects HTTP to HTTPS for the names that have one.
+             * @default enabled
+             * @enum {string}
+             */
+            automaticHttps?: "enabled" | "redirect" | "disabled";
+            /**
+             * @description Visitors of a `suspended` site get a page that says it is suspended.
+             * @default active
+             * @enum {string}
+             */
+            state?: "active" | "suspended";
+            /**
+             * @description The complete new list of domains.
+             * @example [
+             *       "shop.example"
+             *     ]
+             */
+            domains?: string[];
+            phpSettings?: components["schemas"]["SitePhpSettings"];
+            limits?: components["schemas"]["SiteLimitsSpec"];
         };
         PatchSite: {
             /**
@@ -7811,9 +8422,13 @@ export interface components {
              *     ]
              */
             tags?: string[];
+            spec?: components["schemas"]["SiteSpecPatch"];
         };
         PurgeSite: {
-            /** @example shop */
+            /**
+             * @description The name of the site, as confirmation that its files are to be deleted permanently.
+             * @example shop
+             */
             confirm: string;
         };
         /**
@@ -8145,6 +8760,60 @@ export interface components {
              */
             tags?: string[];
             spec?: components["schemas"]["UploadAccountSpec"];
+        };
+        TrustedProxyStatusView: {
+            /** @description All trusted networks: those of the spec, and the downloaded or built-in ones. */
+            networks: string[];
+            /** @description Says where the networks come from, and why the last download failed if it did. */
+            reason: string;
+        };
+        TrustedProxyView: {
+            /**
+             * @description ULID
+             * @example 01J9Z3N8Q4W7Y2T5R6V0X1B3C5
+             */
+            id: string;
+            /**
+             * @description Increases with each change. The ETag is this number in quotes.
+             * @example 3
+             */
+            revision: number;
+            /** @example shop */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags: string[];
+            spec: components["schemas"]["TrustedProxy"];
+            status: components["schemas"]["TrustedProxyStatusView"];
+            /** Format: date-time */
+            createdAt: string;
+            /** Format: date-time */
+            updatedAt: string;
+        };
+        CreateTrustedProxy: {
+            /** @example cloudflare */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec: components["schemas"]["TrustedProxySpec"];
+        };
+        PatchTrustedProxy: {
+            /** @example cloudflare */
+            name?: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec?: components["schemas"]["TrustedProxySpec"];
         };
         DnsServiceView: {
             /**
@@ -9257,8 +9926,21 @@ export interface components {
          */
         DatabaseServiceState: "up" | "degraded" | "starting" | "down" | "unknown";
         DatabaseStandbyView: {
+            /** @description The transactions that it has received but not yet applied. */
             pendingTransactions: number;
+            /** @description For how long the oldest pending transaction has waited. Null if none waits, but some may not have been received. */
             lagSeconds: number | null;
+            /** @description The name of its node. */
+            node: string;
+            version: string;
+            /** @description The GTID position up to which it has received the writes. */
+            receivedPosition: string;
+            /** @description The GTID position up to which it has applied them. */
+            appliedPosition: string;
+            /** @description The database whose transaction holds up the others, if that is known. */
+            database: string | null;
+            /** @description The site that owns that database. */
+            site: string | null;
         };
         DatabaseServiceStatusView: {
             /** @description `degraded`: the writer of a pair works, but its standby could not take over, is behind, or has an older MariaDB. */
@@ -9557,51 +10239,20 @@ export interface components {
             /** @description By default, the site's first domain. */
             title?: string;
         };
-        /**
-         * @description `off`: the manager orders no certificate. `waiting`: no name has a certificate yet. `partial`: some names have.
-         *     `failing`: no CA accepts the order, or the renewal is overdue.
-         * @enum {string}
-         */
-        HttpsState: "off" | "waiting" | "partial" | "secured" | "failing";
-        HttpsNameView: {
-            /**
-             * @description In ASCII (Punycode) form.
-             * @example www.shop.example
-             */
-            name: string;
-            /** @description Whether a valid certificate covers the name. */
-            isSecured: boolean;
-            /** @description Why the name cannot be ordered or renewed. Null if nothing is known against it. */
-            reason: string | null;
-        };
-        HttpsStatusView: {
-            /**
-             * @description `off`: the manager orders no certificate. `waiting`: no name has a certificate yet. `partial`: some names have.
-             *     `failing`: no CA accepts the order, or the renewal is overdue.
-             */
-            state: components["schemas"]["HttpsState"];
-            names: components["schemas"]["HttpsNameView"][];
-            /**
-             * @description The name of the CA that issued the certificate.
-             * @example letsencrypt
-             */
-            authority: string | null;
-            /** @description Explains the state. Empty if it is `secured`. */
-            reason: string;
-            /** Format: date-time */
-            renewsAt: string | null;
-            /**
-             * Format: date-time
-             * @description When the manager next checks the names or tries an order. Null if nothing is waiting.
-             */
-            nextCheckAt: string | null;
-        };
         MailServiceStatusView: {
             state: components["schemas"]["ObservedState"];
+            /** @description The names of the nodes with the role mail. */
             nodes: string[];
+            /** @description The name of the node that runs the service. */
             holder: string | null;
+            /** @description The messages in the queue, which are counted once a minute. */
             queuedCount: number | null;
+            /** @description Until a CA has issued a certificate, the service uses a self-signed one. */
             certificate: components["schemas"]["HttpsStatusView"];
+            /** @description The address to which the host name must resolve, and which needs the reverse DNS entry. */
+            publicAddress: string;
+            /** @description Empty while the service is up. */
+            reason: string;
         };
         MailServiceView: {
             /**
@@ -9851,17 +10502,30 @@ export interface components {
             spec?: components["schemas"]["MailForwarderSpec"];
         };
         QueuedMessageView: {
-            /** Format: date-time */
+            /**
+             * Format: date-time
+             * @description When the message arrived.
+             */
             at: string;
             sizeBytes: number;
+            /** @description Up to three of the recipients that have not been reached. */
             recipients: string[];
+            queueId: string;
+            /** @description Empty for a bounce. */
+            sender: string;
+            /** @description Why the last attempt failed. Empty before the first attempt. */
+            reason: string;
         };
         MailQueueView: {
             total: number;
+            /** @description At most 200. */
             messages: components["schemas"]["QueuedMessageView"][];
         };
         RetryMessages: {
-            /** @example 4Zq8Xk2Jt9z1xyQ */
+            /**
+             * @description By default, all messages are retried.
+             * @example 4Zq8Xk2Jt9z1xyQ
+             */
             queueId?: string;
         };
         DiscardMessage: {
@@ -9871,13 +10535,21 @@ export interface components {
         MailLogLineView: {
             /** Format: date-time */
             at: string;
+            /** @description The name of the node that has logged the line. */
+            node: string;
+            text: string;
         };
         MailTraceView: {
+            /** @description The newest 200 lines of each node, oldest first. */
             lines: components["schemas"]["MailLogLineView"][];
+            /** @description Why the logs of some nodes are missing. */
             gaps: string[];
         };
         TraceMessages: {
-            /** @example ada@example.org */
+            /**
+             * @description An address, a Message-ID, a queue id or a part of one of these.
+             * @example ada@example.org
+             */
             text: string;
         };
         MailTestView: {
@@ -9939,17 +10611,25 @@ export interface components {
             spec?: components["schemas"]["BackupScheduleSpec"];
         };
         SiteBackupView: {
-            /** @example 2026-12-20 */
+            /**
+             * @description The day of a nightly backup, or the time of any other backup in UTC.
+             * @example 2026-12-20
+             */
             name: string;
             /**
+             * @description Those of the site's current databases that the backup has. Databases without tables are not backed up.
              * @example [
              *       "shop_wp"
              *     ]
              */
             databases: string[];
+            /** @description Whether the backup has the site's files. */
+            hasFiles: boolean;
         };
         SiteBackupsView: {
+            /** @description Newest first. */
             backups: components["schemas"]["SiteBackupView"][];
+            /** @description Why the backups of the files or of the databases are missing from the list. */
             warnings: string[];
         };
         BackupEntryView: {
@@ -9957,29 +10637,53 @@ export interface components {
             type: "directory" | "file" | "link";
             /** Format: date-time */
             modifiedAt: string | null;
+            name: string;
+            /** @description 0 for a directory or a link. */
+            sizeBytes: number;
         };
         BackupDirectoryView: {
+            /** @description At most 200, sorted by name. */
             entries: components["schemas"]["BackupEntryView"][];
+            /** @description Null on the last page. */
             nextOffset: number | null;
+            /** @description The directory, given from the site's directory. */
+            path: string;
+            /** @description The number of entries on all pages. */
+            total: number;
         };
         BrowseSiteBackup: {
-            /** @example 2026-12-20 */
+            /**
+             * @description The name of a backup from the site's list.
+             * @example 2026-12-20
+             */
             backup: string;
-            /** @example html/wp-content */
+            /**
+             * @description The directory to list. The default is the site's directory.
+             * @example html/wp-content
+             */
             path?: string;
+            /** @description The `nextOffset` of the previous page. */
             offset?: number;
         };
         BackupRunView: {
             /** @enum {string} */
             state: "running" | "succeeded" | "failed" | "cancelled";
+            /** @description What was done, where the replaced data is kept, and what has failed. */
             messages: string[];
+            operationId: string;
+            title: string;
+            /** Format: date-time */
+            createdAt: string;
         };
         BackupRunsView: {
+            /** @description Newest first. */
             runs: components["schemas"]["BackupRunView"][];
         };
         SitePartsChoice: {
+            /** @description Whether to include the site's files. The default is true. */
             files?: boolean;
             /**
+             * @description The names of the databases to include. The default is all databases of the site.
              * @example [
              *       "shop_wp"
              *     ]
@@ -9987,29 +10691,41 @@ export interface components {
             databases?: string[];
         };
         RestoreSiteBackup: {
+            /** @description Whether to include the site's files. The default is true. */
             files?: boolean;
             /**
+             * @description The names of the databases to include. The default is all databases of the site.
              * @example [
              *       "shop_wp"
              *     ]
              */
             databases?: string[];
-            /** @example 2026-12-20 */
+            /**
+             * @description The name of a backup from the site's list.
+             * @example 2026-12-20
+             */
             backup: string;
             /**
+             * @description Restore only these files and directories, given from the site's directory. Databases are then restored only if
+             *     `databases` names them.
              * @example [
              *       "html/wp-config.php"
              *     ]
              */
             paths?: string[];
             /**
+             * @description Bring back only these mailboxes and their deleted messages. Files and databases are then restored only if the
+             *     request asks for them.
              * @example [
              *       "info@shop.example"
              *     ]
              */
             mailboxes?: string[];
+            /** @description Whether to bring back deleted messages, mailboxes and forwarders. The default is false. */
             mail?: boolean;
+            /** @description Whether the site's DNS zones get the records that they had at the backup. The default is false. */
             zones?: boolean;
+            /** @description Whether to replace a database even if its present contents cannot be dumped first. They are then lost. */
             discardDamaged?: boolean;
         };
         LiveView: {
@@ -10067,7 +10783,7 @@ export interface components {
             reason: string | null;
         };
         /** @enum {string} */
-        ConfigurationType: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
+        ConfigurationType: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "trusted-proxy" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
         ConfigurationObjectView: {
             type: components["schemas"]["ConfigurationType"];
             /** @example shop */
@@ -10259,7 +10975,7 @@ export interface components {
         /** @enum {string} */
         ChangeSetAction: "create" | "update" | "delete";
         /** @enum {string} */
-        ChangeSetResource: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
+        ChangeSetResource: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "trusted-proxy" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
         ChangeSetItemView: {
             action: components["schemas"]["ChangeSetAction"];
             resource: components["schemas"]["ChangeSetResource"];
@@ -10777,8 +11493,14 @@ export interface components {
         ConsequenceView: {
             /** @enum {string} */
             kind: "writer-role" | "voters" | "manager" | "virtual-ip" | "virtual-service" | "store" | "mail-service";
-            /** @enum {string} */
+            /**
+             * @description What would happen to the affected object. `degraded` means that the object keeps working, with less capacity or
+             *     redundancy.
+             * @enum {string}
+             */
             outcome: "lost" | "moves" | "degraded";
+            name: string;
+            reason: string;
         };
         WhatIfView: {
             /** @description The consequences, worst first. Anything that would be unaffected is omitted. */
@@ -11452,7 +12174,7 @@ export interface components {
             subject: components["schemas"]["SubjectView"];
         };
         /** @enum {string} */
-        EventSubjectType: "node" | "manager" | "writer-role" | "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
+        EventSubjectType: "node" | "manager" | "writer-role" | "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "trusted-proxy" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
         /**
          * @description `ready`: the manager has an account with the CA. `failing`: the CA is unreachable or refuses the account.
          * @enum {string}
@@ -12747,8 +13469,11 @@ export interface components {
             manager?: boolean;
         };
         VerifyBackups: {
+            /** @description Restore only this site, and read only its repositories. The default is all sites. */
             siteId?: string;
+            /** @description Read all data of each repository back, instead of a thirtieth. */
             readAll?: boolean;
+            /** @description Delete the snapshots that lack data, with all sites in them. This needs the scope `backups:write`. */
             discardDamaged?: boolean;
         };
         /** @enum {string} */
@@ -12822,7 +13547,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-damage" | "backup-overdue" | "backup-unverified" | "backup-warning" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "node-state" | "bond-degraded" | "overlay-link" | "router-check" | "address-immovable" | "address-provider" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "name-server" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "site-php-version" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AlarmCode: "backup-damage" | "backup-overdue" | "backup-unverified" | "backup-warning" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "node-state" | "bond-degraded" | "overlay-link" | "router-check" | "address-immovable" | "address-provider" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "proxy-list" | "name-server" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "site-php-version" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];
@@ -13627,7 +14352,7 @@ export interface components {
             profile: string;
             /** @description The most names that the CA allows in one certificate. */
             maxNames: number;
-            /** @description Behind NAT: the addresses at which the CA reaches the virtual IPs, separated by commas. */
+            /** @description Addresses at which the CA reaches the cluster, besides the public ones of virtual IPs, separated by commas. */
             publicAddresses: string;
             /** @description Resolvers that see the same DNS records as the CA, separated by commas. If empty, the manager's are used. */
             nameServers: string;
@@ -13666,7 +14391,7 @@ export interface components {
             /** @description The most names that the CA allows in one certificate. The default is 100. */
             maxNames?: number;
             /**
-             * @description Behind NAT: the addresses at which the CA reaches the virtual IPs, separated by commas. The default is "".
+             * @description Addresses at which the CA reaches the cluster, besides the public ones of virtual IPs, separated by commas. The default is "".
              * @example 203.0.113.80
              */
             publicAddresses?: string;
@@ -15564,6 +16289,8 @@ export interface components {
             hostName: string;
             /** @description An unused IPv4 address in the network of the nodes with the role mail, which moves with the service. If empty, the node address of the mail node is used. */
             address: string;
+            /** @description Behind 1:1 NAT: the address at which the internet reaches the service. A node address brings its own. */
+            publicAddress: string;
             /** @description The store that holds the queue. Mailboxes are on the stores of their sites. */
             store: string;
         };
@@ -15578,6 +16305,11 @@ export interface components {
              * @example 192.0.2.25
              */
             address?: string;
+            /**
+             * @description Behind 1:1 NAT: the address at which the internet reaches the service. A node address brings its own. The default is "".
+             * @example 203.0.113.25
+             */
+            publicAddress?: string;
             /** @description The store that holds the queue. Mailboxes are on the stores of their sites. Required for a new object. */
             store?: string;
         };
@@ -16373,6 +17105,54 @@ export interface components {
             /** @default 1 */
             ttl?: number;
         }[];
+        TrustedProxy: {
+            /**
+             * @description How the proxy names the visitor: in a header, as Cloudflare does, or with the PROXY protocol on the ports 81 and 444.
+             * @enum {string}
+             */
+            type: "header" | "cloudflare" | "proxy-protocol";
+            /** @description The addresses or networks from which the proxy connects. Cloudflare's are built in. */
+            networks: string[];
+            /** @description A published list of the proxy's networks, which the manager downloads daily. Cloudflare's is https://api.cloudflare.com/client/v4/ips. */
+            listUrl: string;
+            /** @description The sites that trust the proxy. If empty, all sites do. */
+            sites: string[];
+            /** @description The header whose last entry is the visitor's address. If empty, it is X-Forwarded-For, or CF-Connecting-IP for Cloudflare. */
+            addressHeader: string;
+            /** @description The header that the proxy always overwrites with http or https. Enter none if there is no such header. */
+            schemeHeader: string;
+        };
+        TrustedProxySpec: {
+            /**
+             * @description How the proxy names the visitor: in a header, as Cloudflare does, or with the PROXY protocol on the ports 81 and 444. The default is "header".
+             * @enum {string}
+             */
+            type?: "header" | "cloudflare" | "proxy-protocol";
+            /**
+             * @description The addresses or networks from which the proxy connects. Cloudflare's are built in. The default is [].
+             * @example [
+             *       "10.0.0.4"
+             *     ]
+             */
+            networks?: string[];
+            /**
+             * @description A published list of the proxy's networks, which the manager downloads daily. Cloudflare's is https://api.cloudflare.com/client/v4/ips. The default is "".
+             * @example https://cdn.example/networks.txt
+             */
+            listUrl?: string;
+            /** @description The sites that trust the proxy. If empty, all sites do. The default is []. */
+            sites?: string[];
+            /**
+             * @description The header whose last entry is the visitor's address. If empty, it is X-Forwarded-For, or CF-Connecting-IP for Cloudflare. The default is "".
+             * @example X-Real-IP
+             */
+            addressHeader?: string;
+            /**
+             * @description The header that the proxy always overwrites with http or https. Enter none if there is no such header. The default is "X-Forwarded-Proto".
+             * @example X-Forwarded-Proto
+             */
+            schemeHeader?: string;
+        };
         UploadAccount: {
             /** @description The SSH public keys, in the format of OpenSSH. */
             publicKeys: string[];
@@ -18609,6 +19389,7 @@ export interface operations {
                 purpose?: components["schemas"]["AddressPurpose"];
                 family?: components["schemas"]["AddressFamily"];
                 state?: components["schemas"]["AddressState"];
+                address?: string;
                 /** @description `<attribute>:asc` or `<attribute>:desc`. */
                 sort?: string;
                 /** @description Objects whose name contains this text. */
@@ -22209,9 +22990,19 @@ export interface operations {
             query?: {
                 /** @description The maximum number of items to return, up to 500. */
                 limit?: number;
+                /** @description Lists only sites in this state. If absent, all sites except archived ones are listed. */
                 state?: components["schemas"]["SiteState"];
+                /** @description `unhealthy` lists active sites that are not up. `moved` lists sites that are moving or have a copy from a move. */
                 only?: components["schemas"]["SiteSelection"];
+                /** @description Leaves `spec.certificate.chain` empty, which makes the list much shorter. */
                 brief?: boolean;
+                /** @description Lists only the sites on the store with this name. */
+                store?: string;
+                virtualIp?: string;
+                /** @description Lists only the site that has this domain, which may be given in any common form. */
+                domain?: string;
+                /** @description Lists only sites that have each of these words in their name, domains, tags, store or virtual IP. */
+                search?: string;
                 /** @description `<attribute>:asc` or `<attribute>:desc`. */
                 sort?: string;
                 /** @description Objects whose name contains this text. */
@@ -24129,6 +24920,439 @@ export interface operations {
                         operation: components["schemas"]["OperationView"] | null;
                         /** @description Null if the object was deleted. */
                         object: components["schemas"]["UploadAccountView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrNameTaken"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "trustedProxies.list": {
+        parameters: {
+            query?: {
+                /** @description The maximum number of items to return, up to 500. */
+                limit?: number;
+                /** @description `<attribute>:asc` or `<attribute>:desc`. */
+                sort?: string;
+                /** @description Objects whose name contains this text. */
+                q?: string;
+                /** @description Objects that have all of these tags. */
+                tags?: string;
+                /** @description Objects that have at least one of these tags. */
+                "tags-any"?: string;
+                /** @description Objects that have none of these tags. */
+                "not-tags"?: string;
+                /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
+                cursor?: string;
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of objects. The Link header points to the next and previous pages. */
+            200: {
+                headers: {
+                    /** @description rel="next" and rel="prev" (RFC 8288). */
+                    Link?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["TrustedProxyView"][];
+                        page: components["schemas"]["PageLinks"];
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInput"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "trustedProxies.create": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateTrustedProxy"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["TrustedProxyView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Finished within `Prefer: wait`. */
+            201: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["TrustedProxyView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["TrustedProxyView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgressOrNameTaken"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "trustedProxies.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TrustedProxyView"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "trustedProxies.remove": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["TrustedProxyView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["TrustedProxyView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "trustedProxies.patch": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PatchTrustedProxy"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["TrustedProxyView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["TrustedProxyView"] | null;
                         /** @description In a dry run, the steps that each node would run. */
                         plan: components["schemas"]["MachinePlanView"][] | null;
                         /** @description The affected services and servers. */
