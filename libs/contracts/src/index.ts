@@ -60,6 +60,7 @@ export * from './applied.js';
 export * from './report-stream.js';
 export * from './node-load.js';
 export * from './join.js';
+export * from './path-probes.js';
 export * from './leaving.js';
 export * from './alarm-ways.js';
 export * from './manager-watchdog.js';

@@ -21,6 +21,8 @@ export const JOIN_SECRET_HEADER = 'x-directorate-join';
 export const JOIN_PATHS = {
   facts: '/join/v1/facts',
   test: '/join/v1/test',
+  /** Takes a `pathProbeStep`. */
+  probe: '/join/v1/probe',
   csr: '/join/v1/csr',
   enrol: '/join/v1/enrol',
 } as const;
@@ -34,6 +36,8 @@ export const MEMBER_PATHS = {
   siteLogs: '/member/v1/site-logs',
   /** Takes a `siteTrafficQuestion`. */
   siteTraffic: '/member/v1/site-traffic',
+  /** Takes a `pathProbeStep`. */
+  probe: '/member/v1/probe',
 } as const;
 
 /**
@@ -97,7 +101,7 @@ export const joinTestRequest = z.strictObject({
 export type JoinTestRequest = z.infer<typeof joinTestRequest>;
 
 export const checkResult = z.strictObject({
-  /** Stable name: reach-node, reach-manager, clock-skew, kernel-modules, method-direct-routing, method-tunneling, method-masquerading, arp-sysctls, virtual-ip-conflict, disk, ports, agent-version, hosted-data, membership. */
+  /** Stable name: reach-node, reach-manager, clock-skew, kernel-modules, network, method-direct-routing, method-tunneling, method-masquerading, arp-sysctls, virtual-ip-conflict, disk, ports, agent-version, hosted-data, membership. */
   check: line(64),
   title: line(200),
   result: z.enum(['pass', 'warn', 'fail']),

@@ -27,7 +27,7 @@ export { LinuxNetwork } from './network/linux-network.js';
 export { openNetlinkDriver } from './netlink/netlink-driver.js';
 export type { IpvsApplyResult, IpvsCapabilities, IpvsInfo, IpvsPort, IpvsStatistics } from './ipvs/ipvs-port.js';
 export type { MarkingPort } from './marking/marking-port.js';
-export type { ModulePort, NetworkPort, RouteAnswer } from './network/network-port.js';
+export type { ModulePort, NetworkPort, PathProbeChannel, RouteAnswer } from './network/network-port.js';
 export {
   BackgroundProcesses,
   type BackgroundProcess,

@@ -19,7 +19,7 @@ export interface LinkPeer {
 
 export const bytesOfMac = (mac: string): number[] => mac.split(':').map((octet) => Number.parseInt(octet, 16));
 export const bytesOf = (address: string): number[] => ipaddr.parse(address).toByteArray();
-const word = (value: number): number[] => [value >>> 8, value & 0xff];
+export const word = (value: number): number[] => [value >>> 8, value & 0xff];
 
 const ethernet = (to: string, from: string, type: number, payload: readonly number[]): Uint8Array =>
   Uint8Array.from([...bytesOfMac(to), ...bytesOfMac(from), ...word(type), ...payload]);

@@ -21,6 +21,13 @@ export {
   virtualMacOf,
   virtualMacSettings,
 } from './virtual-mac.js';
+export {
+  buildBroadcastProbe,
+  buildProbePackets,
+  identifyProbe,
+  listTokenOffsets,
+  PROBE_ADDRESSES,
+} from './probe-packets.js';
 export { deviceOfLabel } from './labels.js';
 export { holderIn, isReplyFrom, questionFrame, requestFrame } from './question.js';
 export { parseAddresses, parseDecapsulations, parseRoutes, parseRules } from './parse.js';

@@ -87,6 +87,7 @@ describe('the options of commands', () => {
     'backups ssh-key',
     'directors drill',
     'manager diagnose',
+    'nodes network test',
     'nodes network undo',
     'redundancy-groups sync',
     'redundancy-groups accept-data',

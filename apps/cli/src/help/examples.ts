@@ -33,6 +33,7 @@ export const EXAMPLES: readonly string[] = [
   'nodes network update node-1 --add-address eth1=10.0.0.5/24',
   'nodes network update node-1 --bond bond0=eno1,eno2 --confirm-within 300',
   'nodes network confirm node-1',
+  'nodes network test node-1',
   'nodes network undo node-1',
   'nodes install-packages node-1 --wait',
   'nodes recover node-4 --wait',

@@ -125,7 +125,10 @@ export class HaPlanner {
       name: name ?? nameFrom(key.hostname),
       addresses: addressesOf(key, node.facts, new Set()),
       messages: messagesVersionOf(node.facts.agentVersion),
-      checks: [...(await this.examiner.ownChecks(node)), ...(await this.examiner.nodeChecks(node, roles, replacedId))],
+      checks: [
+        ...(await this.examiner.ownChecks(node)),
+        ...(await this.examiner.nodeChecks(node, roles, { replacedId })).checks,
+      ],
       joinKey,
     };
   }

@@ -18,8 +18,9 @@ import { Announcer } from './announcer.js';
 import { ChosenSender, type FrameSender } from './frame-sender.js';
 import { readSetting, readSettings, writeSetting } from './kernel-settings.js';
 import { trackNetworkChanges } from './network-news.js';
-import type { NetworkPort, RouteAnswer } from './network-port.js';
+import type { NetworkPort, PathProbeChannel, ProbedPath, RouteAnswer } from './network-port.js';
 import { isHeld, macOf } from './own-devices.js';
+import { PathProbeSocket } from './path-probe-socket.js';
 import { SegmentQuestions } from './segment-question.js';
 
 const routeGetJson = z.array(
@@ -152,6 +153,11 @@ export class LinuxNetwork implements NetworkPort {
       expectedExitCodes: [0, 1, 2],
     });
     return exitCode === 0;
+  }
+
+  openPathProbe(path: ProbedPath, token: Buffer): PathProbeChannel | null {
+    const mac = macOf(path.device);
+    return mac === null ? null : new PathProbeSocket(path, mac, token);
   }
 
   readSetting(name: string): Promise<string | null> {

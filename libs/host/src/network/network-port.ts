@@ -1,3 +1,4 @@
+import type { PathProbe } from '#libs/contracts';
 import type { DeviceAddress, MachineNetwork, NetworkStep } from '#libs/net';
 
 /** How a packet would leave the host. */
@@ -6,6 +7,20 @@ export interface RouteAnswer {
   /** Next hop; null when the target is on the link. */
   readonly via: string | null;
   readonly source: string | null;
+}
+
+export interface ProbedPath {
+  readonly device: string;
+  readonly address: string;
+  readonly peerAddress: string;
+}
+
+/** Exchanges test packets with one peer. */
+export interface PathProbeChannel {
+  send(probes: readonly PathProbe[]): void;
+  /** Lists the peer's packets that have arrived since the channel was opened. */
+  listArrived(): PathProbe[];
+  close(): void;
 }
 
 /** The host's network configuration. */
@@ -30,6 +45,8 @@ export interface NetworkPort {
   routeTo(address: string): Promise<RouteAnswer | null>;
   /** True when a packet of `bytes` (IP header included) passes without fragments to the address. */
   passesUnfragmented(address: string, bytes: number): Promise<boolean>;
+  /** Starts to listen for test packets that carry the token. Null if the device does not carry Ethernet frames. */
+  openPathProbe(path: ProbedPath, token: Buffer): PathProbeChannel | null;
   readSetting(name: string): Promise<string | null>;
   /** Tests whether a setting is writable by writing back its current value. */
   canWriteSetting(name: string): Promise<boolean>;

@@ -87,6 +87,11 @@ export class FakeNetwork implements NetworkPort {
     return Promise.resolve(bytes <= (this.links.find(({ name }) => name === 'eth0')?.mtu ?? 0));
   }
 
+  /** No device in memory carries frames. */
+  openPathProbe(): null {
+    return null;
+  }
+
   readSetting(name: string): Promise<string | null> {
     return Promise.resolve(this.sysctls.get(name));
   }

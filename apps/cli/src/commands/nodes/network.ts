@@ -21,7 +21,7 @@ const DECISIONS = [
   { verb: 'undo', about: 'roll the pending network change back now', done: 'rolled back' },
 ] as const;
 
-/** Adds `nodes network show | update | confirm | undo`. */
+/** Adds `nodes network show | test | update | confirm | undo`. */
 export function addNodeNetwork(
   nodes: Command,
   sessionOf: SessionOf,
@@ -36,6 +36,16 @@ export function addNodeNetwork(
       const session = sessionOf(command);
       const params = { path: { id: await nodeIdOf(session, node) } };
       session.printer.object(unwrap(await session.api.GET('/api/v1/nodes/{id}/network', { params })).body);
+    });
+
+  noun
+    .command('test <node>')
+    .description('find out with test packets which kind of network connects a node with the directors')
+    .action(async (node: string, _options: unknown, command: Command) => {
+      const session = sessionOf(command);
+      const params = { path: { id: await nodeIdOf(session, node) }, header: idempotent() };
+      const { body } = unwrap(await session.api.POST('/api/v1/nodes/{id}/network/test', { params }));
+      session.printer.text(body.paths.map(({ description }) => description).join('\n'), body);
     });
 
   asChange(noun.command('update <node>'))

@@ -1,4 +1,4 @@
-import { familyOf, isInNetwork } from '#libs/domain';
+import { familyOf, type ForwardingMethod, isInNetwork } from '#libs/domain';
 
 /** Ordered from the network that allows the least. Only on a shared segment does gratuitous ARP move an address. */
 export const NETWORK_KINDS = ['drops-foreign-sources', 'routed', 'unknown', 'shared-segment'] as const;
@@ -28,7 +28,7 @@ interface TestedNode {
   readonly networkPaths?: readonly NetworkPath[] | undefined;
 }
 
-export const findWorstKind = (paths: readonly NetworkPath[]): NetworkKind =>
+const findWorstKind = (paths: readonly NetworkPath[]): NetworkKind =>
   NETWORK_KINDS.find((kind) => paths.some((path) => path.kind === kind)) ?? 'unknown';
 
 /**
@@ -52,3 +52,17 @@ export function findNetworkKind(nodes: readonly TestedNode[], address: string): 
 
 /** Whether the test has shown that only the network's operator can move an address. */
 export const isRoutedKind = (kind: NetworkKind): boolean => kind === 'routed' || kind === 'drops-foreign-sources';
+
+/** Whether the requests of a forwarding method reach the node over `path`, and its replies can leave. */
+export function allowsMethod(path: NetworkPath, method: ForwardingMethod, all: readonly NetworkPath[]): boolean {
+  if (method === 'masquerading') return path.passesFrames;
+  const dropsReplies = all.some(
+    ({ isUplink, kind, address, directorId }) =>
+      isUplink &&
+      kind === 'drops-foreign-sources' &&
+      directorId === path.directorId &&
+      familyOf(address) === familyOf(path.address),
+  );
+  if (dropsReplies) return false;
+  return method === 'tunneling' ? path.passesTunnels && path.passesForeignSources : path.passesFrames;
+}

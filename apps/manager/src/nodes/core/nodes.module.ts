@@ -26,6 +26,7 @@ import { NodeAdmission } from '../joining/node-admission.js';
 import { CheckSteps } from '../joining/check-steps.js';
 import { Enrolments } from '../joining/enrolments.js';
 import { JoinTest } from '../joining/join-test.js';
+import { NetworkTest } from '../joining/network-test.js';
 import { NodeExaminer } from '../joining/node-examiner.js';
 import { TestRequests } from '../joining/test-requests.js';
 import { JoinKeysController } from './join-keys.controller.js';
@@ -70,7 +71,16 @@ import { TaskPace } from '../tasks/task-pace.js';
 import { TestNodeTask } from '../tasks/test-node.task.js';
 import { FirewallModule } from '../firewall/firewall.module.js';
 
-const JOIN = [NodeAdmission, CheckSteps, Enrolments, JoinTest, NodeExaminer, TestRequests, NodeTestRepository];
+const JOIN = [
+  NodeAdmission,
+  CheckSteps,
+  Enrolments,
+  JoinTest,
+  NetworkTest,
+  NodeExaminer,
+  TestRequests,
+  NodeTestRepository,
+];
 const REQUESTS = [JoinRequestRepository, JoinRequestUpkeep, JoinRequestsService, InstallSources, NodePackages];
 const REMOVAL = [EmptyNode, ForgetMachine, LeaveRequests, MachineMemory, RemovalImpact, RemovalStart, TakeOut];
 const HANDLERS = [AddNodeTask, RemoveNodeTask, TestNodeTask];

@@ -11,6 +11,9 @@ import {
   type CheckResult,
   type NodeFacts,
   nodeFacts,
+  type PathEnd,
+  pathProbeAnswer,
+  type PathProbeStep,
 } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { exchange, type HttpAnswer, type PinnedEndpoint } from '#libs/pki';
@@ -51,6 +54,10 @@ export class JoinClient {
 
   async test(body: JoinTestRequest): Promise<CheckResult[]> {
     return this.read(await this.call('POST', JOIN_PATHS.test, body, WORK_MS), joinTestResponse).checks;
+  }
+
+  async probe(step: PathProbeStep): Promise<PathEnd[]> {
+    return this.read(await this.call('POST', JOIN_PATHS.probe, step, ANSWER_MS), pathProbeAnswer).ends;
   }
 
   async csr(): Promise<string> {

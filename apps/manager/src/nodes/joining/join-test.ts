@@ -4,6 +4,7 @@ import { DomainError } from '#libs/errors';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { worstResult } from './manager-checks.js';
+import { NetworkTest } from './network-test.js';
 import { NodeExaminer, type ReachedNode } from './node-examiner.js';
 
 /** The test that runs before every join, even if the node was already tested. */
@@ -11,6 +12,7 @@ import { NodeExaminer, type ReachedNode } from './node-examiner.js';
 export class JoinTest {
   constructor(
     private readonly examiner: NodeExaminer,
+    private readonly network: NetworkTest,
     private readonly operations: OperationsService,
   ) {}
 
@@ -35,7 +37,9 @@ export class JoinTest {
    */
   private async checksOf(node: ReachedNode, machine: Machine): Promise<CheckResult[]> {
     try {
-      return [...(await this.examiner.ownChecks(node)), ...(await this.examiner.nodeChecks(node, machine.roles))];
+      const { checks, paths } = await this.examiner.nodeChecks(node, machine.roles);
+      await this.network.record(machine.id, paths);
+      return [...(await this.examiner.ownChecks(node)), ...checks];
     } catch (error) {
       if (error instanceof DomainError && error.code === 'join-key-used' && node.facts.memberOf !== null) return [];
       throw error;

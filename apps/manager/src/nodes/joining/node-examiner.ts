@@ -4,10 +4,13 @@ import type { MachineRole } from '#libs/domain';
 import { DomainError, messageOf } from '#libs/errors';
 import type { JoinKey } from '#libs/join-key';
 import { readCluster } from '../../fleet/cluster/read-cluster.js';
+import type { NetworkPath } from '../../fleet/machines/network-paths.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { type ClockReading, JoinClient } from './join-client.js';
 import { judgedByUse, methodsInUse } from './method-relevance.js';
 import { type Attempt, clockCheck, membershipCheck, reachCheck, versionCheck } from './manager-checks.js';
+import { judgeByPackets } from './network-checks.js';
+import { NetworkTest } from './network-test.js';
 import { TestRequests } from './test-requests.js';
 import { FirewallNodes } from '../firewall/firewall-nodes.js';
 
@@ -25,6 +28,13 @@ export interface Reach {
   readonly refusal: DomainError | null;
 }
 
+/** What is going to change in the cluster when the node joins. */
+export interface JoinPlans {
+  /** The dead member that the node replaces. */
+  readonly replacedId?: string | undefined;
+  readonly turnsOverlayOn?: (paths: readonly NetworkPath[]) => boolean;
+}
+
 type Trial = Attempt & { readonly node: ReachedNode | null; readonly error: unknown };
 
 /** Checks a node that wants to join, both from the manager and on the node itself. */
@@ -33,6 +43,7 @@ export class NodeExaminer {
   constructor(
     private readonly requests: TestRequests,
     private readonly firewall: FirewallNodes,
+    private readonly network: NetworkTest,
     private readonly transactor: Transactor,
   ) {}
 
@@ -60,17 +71,18 @@ export class NodeExaminer {
 
   /** The checks that the node runs, except those that the manager has already made. */
   async nodeChecks(
-    { client }: ReachedNode,
+    { client, facts }: ReachedNode,
     roles: readonly MachineRole[],
-    replacedId?: string,
-  ): Promise<CheckResult[]> {
+    { replacedId, turnsOverlayOn }: JoinPlans = {},
+  ): Promise<{ checks: CheckResult[]; paths: readonly NetworkPath[] }> {
     const own = new Set(['reach-node', 'clock-skew', 'agent-version', 'membership']);
     const checks = await client.test(await this.requests.make(roles, replacedId));
     const used = await methodsInUse(this.transactor.reader);
-    return judgedByUse(
-      checks.filter(({ check }) => !own.has(check)),
-      used,
-    );
+    const findings = await this.network.testHost(client, facts, replacedId);
+    const hasOverlay =
+      (await readCluster(this.transactor.reader)).overlay !== null || turnsOverlayOn?.(findings.paths) === true;
+    const ofNode = checks.filter(({ check }) => !own.has(check));
+    return { checks: judgedByUse(judgeByPackets(ofNode, findings, roles, hasOverlay), used), paths: findings.paths };
   }
 }
 

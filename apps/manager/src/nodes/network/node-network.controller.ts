@@ -5,6 +5,7 @@ import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators
 import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { Creates, Refuses, Shows } from '../../platform/http/openapi.js';
+import { NetworkTest } from '../joining/network-test.js';
 import { ChangeNodeNetwork, NetworkResultView, NodeNetworkView } from './node-network.dto.js';
 import { NodeNetwork } from './node-network.service.js';
 
@@ -12,13 +13,27 @@ import { NodeNetwork } from './node-network.service.js';
 @RequireScope('nodes:read')
 @Controller('api/v1/nodes/:id/network')
 export class NodeNetworkController {
-  constructor(private readonly network: NodeNetwork) {}
+  constructor(
+    private readonly network: NodeNetwork,
+    private readonly networkTest: NetworkTest,
+  ) {}
 
   /** Shows a node's own addresses, its network settings and its pending change, as the node last reported them. */
   @Get()
   @Shows(NodeNetworkView)
   @Refuses('not-found')
   get(@IdParam() id: string): Promise<NodeNetworkView> {
+    return this.network.view(id);
+  }
+
+  /** Sends test packets between a node and the directors, and stores which kind of network connects them. */
+  @Post('test')
+  @RequireScope('nodes:write')
+  @HttpCode(200)
+  @Shows(NodeNetworkView)
+  @Creates('not-found')
+  async test(@IdParam() id: string): Promise<NodeNetworkView> {
+    await this.networkTest.testMember(id);
     return this.network.view(id);
   }
 

@@ -7,6 +7,7 @@ import {
   type NetworkSettings,
   networkSettings,
 } from '#libs/contracts';
+import { NETWORK_KINDS, type NetworkKind } from '../../fleet/machines/network-paths.js';
 import { Optional } from '../../platform/http/bodies/text.js';
 import { FollowsSchema, ShowsSchema } from '../../platform/schemas/follows-schema.js';
 import { named } from '../../platform/schemas/named-schemas.js';
@@ -64,7 +65,23 @@ export class InterfaceAddressView {
   prefixLength!: number;
 }
 
+/** What test packets have shown about one network between the node and a director. */
+export class NetworkPathView {
+  address!: string;
+  directorAddress!: string;
+
+  @ApiProperty({ enum: NETWORK_KINDS, enumName: 'NetworkKind' })
+  kind!: NetworkKind;
+
+  /** The verdict, and the packets that were not delivered. */
+  description!: string;
+}
+
 export class NodeNetworkView extends NetworkStateView {
+  /** The result of the last network test. Empty if the node was never tested. */
+  @ApiProperty({ type: [NetworkPathView] })
+  paths!: NetworkPathView[];
+
   /** The node's own addresses in its last report, without those that move between nodes. */
   @ApiProperty({ type: [InterfaceAddressView] })
   addresses!: InterfaceAddressView[];

@@ -15,6 +15,7 @@ import { Transactor } from '../../platform/database/transactor.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { AuditService } from '../../records/audit/audit.service.js';
 import { isOwnAddress } from '../following/follow-addresses.js';
+import { describePath } from '../joining/network-checks.js';
 import type { ChangeNodeNetwork, NetworkResultView, NodeNetworkView } from './node-network.dto.js';
 
 const PATIENCE_MS = 20_000;
@@ -38,13 +39,19 @@ export class NodeNetwork {
   ) {}
 
   async view(id: string): Promise<NodeNetworkView> {
-    const { name } = await this.machines.get(id);
+    const { name, facts } = await this.machines.get(id);
     const report = this.observations.getLatest(id)?.report;
     return {
       ...(report?.networkSettings ?? { confirmed: NO_NETWORK_SETTINGS, pending: null }),
       addresses: (report?.addresses ?? [])
         .filter((one) => !one.managed && one.device !== OVERLAY_DEVICE && isOwnAddress(one))
         .map(({ device, address, prefixLength }) => ({ device, address, prefixLength })),
+      paths: (facts?.networkPaths ?? []).map((path) => ({
+        address: path.address,
+        directorAddress: path.directorAddress,
+        kind: path.kind,
+        description: describePath(path),
+      })),
       obstacle: this.findObstacle(id, name),
     };
   }

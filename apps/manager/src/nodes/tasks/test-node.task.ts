@@ -64,7 +64,7 @@ export class TestNodeTask extends TaskHandler {
     await this.transactor.run((tx) => this.operations.addStep(tx, operationId, MEASURE_STEP));
     await this.operations.begin(operationId, MEASURE_STEP.name);
     try {
-      const checks = await this.examiner.nodeChecks(node, roles);
+      const { checks } = await this.examiner.nodeChecks(node, roles);
       await this.operations.complete(operationId, MEASURE_STEP.name, `${checks.length} checks.`);
       for (const check of checks) await this.steps.show(operationId, check);
       return checks;

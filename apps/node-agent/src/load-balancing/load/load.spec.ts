@@ -166,6 +166,7 @@ describe('the load of a node and its confirmation of a holder, over TLS', () => 
     server = new JoinServer({
       confirmTerms: (_, terms) => terms.map(({ epoch }) => epoch === 7),
       watchdogStatus: () => ({ heardAgoMs: null, hasTold: false }),
+      probe: unused,
       port: 0,
       identity,
       offers,

@@ -21,6 +21,7 @@ import { JoinKeyMaker } from './join-key.maker.js';
 import { JoinOfferStore } from './join-offer.store.js';
 import { JoinServer, type JoinServerOptions } from './join-server.js';
 import { LocalPage } from './local-page.js';
+import { PathProbes } from './path-probes.js';
 
 export interface JoinParts {
   readonly config: AgentConfig;
@@ -74,6 +75,7 @@ export function composeJoin(parts: JoinParts): { readonly joinServer: JoinServer
     onNewMember: parts.onNewMember,
   });
   const checks = joinChecks(parts);
+  const probes = new PathProbes(host.network);
   const load = systemLoad(config.queueFile, clock);
   const joinServer = new JoinServer({
     port: config.port,
@@ -83,6 +85,7 @@ export function composeJoin(parts: JoinParts): { readonly joinServer: JoinServer
     enrolment,
     facts: () => nodeFacts(machine, identity, host.network, clock),
     test: (request) => runChecks(checks, request),
+    probe: (step) => probes.run(step),
     load: () => load.read(),
     arrivals: parts.arrivals,
     confirmTerms: parts.confirmTerms,

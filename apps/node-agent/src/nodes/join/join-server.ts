@@ -14,6 +14,7 @@ import {
   MANAGER_WATCHDOG_PATH,
   managerEndpoints,
   MEMBER_PATHS,
+  pathProbeStep,
   siteLogQuestion,
   siteTrafficQuestion,
   type CheckResult,
@@ -21,6 +22,8 @@ import {
   type ManagerWatchdogStatus,
   type NodeFacts,
   type NodeLoad,
+  type PathEnd,
+  type PathProbeStep,
   type SiteLogAnswer,
   type SiteLogQuestion,
   type SiteTrafficAnswer,
@@ -46,6 +49,7 @@ export interface JoinServerOptions {
   readonly enrolment: EnrolmentService;
   readonly facts: () => Promise<NodeFacts>;
   readonly test: (request: JoinTestRequest) => Promise<CheckResult[]>;
+  readonly probe: (step: PathProbeStep) => Promise<PathEnd[]>;
   readonly load: () => Promise<NodeLoad>;
   readonly watchdogStatus: () => ManagerWatchdogStatus;
   readonly confirmTerms: (holderId: string, terms: readonly TermToConfirm[]) => boolean[];
@@ -156,6 +160,12 @@ export class JoinServer {
         await gate.admitUnused(secret);
         return { checks: await options.test(await bodyOf(request, joinTestRequest)) };
       }
+      case JOIN_PATHS.probe:
+        await gate.admitUnused(secret);
+        return { ends: await options.probe(await bodyOf(request, pathProbeStep)) };
+      case MEMBER_PATHS.probe:
+        this.admitManager(request, 'test the network');
+        return { ends: await options.probe(await bodyOf(request, pathProbeStep)) };
       case JOIN_PATHS.csr:
         await gate.admit(secret);
         return options.enrolment.csr();

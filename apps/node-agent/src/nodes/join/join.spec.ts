@@ -155,6 +155,7 @@ describe('join', () => {
  watchdogStatus: () => ({ heardAgoMs: null, hasTold: false }),
       port: 0, identity, offers, gate, enrolment, facts: () => Promise.resolve(facts), test: () => Promise.resolve([]), log,
       load: () => systemLoad(null, clock).read(),
+      probe: () => Promise.resolve([]),
       arrivals: { accept: () => Promise.resolve() },
       siteLogs: { search: () => Promise.resolve({ lines: [] }), listTraffic: (cursor) => Promise.resolve({ cursor, totals: [] }) },
     }); // prettier-ignore

@@ -54,7 +54,7 @@ export function directRoutingCheck(network: NetworkPort): JoinCheck {
   return methodCheck(
     'method-direct-routing',
     'Direct routing: same segment as the directors',
-    'Put the node and the director on one layer-2 segment, or use tunneling for this node.',
+    'Put the node and the director on one layer-2 segment, or turn the overlay network on.',
     (director) => onLink(network, director),
   );
 }
@@ -93,7 +93,7 @@ export function masqueradingCheck(network: NetworkPort): JoinCheck {
   return methodCheck(
     'method-masquerading',
     'Masquerading: replies can return through the directors',
-    'Put the director on the segment of the node, so that it can be the next hop of replies, or use tunneling.',
+    'Put the director on the segment of the node, so that it can be the next hop of replies, or turn the overlay network on.',
     async (director) => {
       // Reading the rules proves that the kernel supports policy routing. On a kernel without it, this throws.
       await network.observe([]);

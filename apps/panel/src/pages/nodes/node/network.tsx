@@ -43,6 +43,36 @@ function PendingChange({ id, rollbackAt }: { id: string; rollbackAt: string }): 
   );
 }
 
+function NetworkKind({ id, paths }: { id: string; paths: Schemas['NetworkPathView'][] }): ReactElement {
+  const test = useMutation({
+    mutationFn: () => answerOf(api.POST('/api/v1/nodes/{id}/network/test', { params: { path: { id } } })),
+  });
+  return (
+    <Card isCompact>
+      <CardTitle component="h2">{t.kind}</CardTitle>
+      <CardBody>
+        {paths.length === 0 && <p className="soft">{t.untested}</p>}
+        <ul className="lines">
+          {paths.map(({ description }) => (
+            <li key={description}>{description}</li>
+          ))}
+        </ul>
+        {test.error !== null && <ProblemCard error={test.error} />}
+      </CardBody>
+      <CardFooter>
+        <ActionButton
+          scope="nodes:write"
+          blocked={test.isPending ? t.testing : null}
+          variant="secondary"
+          onClick={() => test.mutate()}
+        >
+          {t.test}
+        </ActionButton>
+      </CardFooter>
+    </Card>
+  );
+}
+
 function Settings({ node, network }: { node: Node; network: Schemas['NodeNetworkView'] }): ReactElement {
   const [dialog, setDialog] = useState<ReactElement | null>(null);
   const { addresses, confirmed, pending, obstacle } = network;
@@ -120,6 +150,7 @@ function Settings({ node, network }: { node: Node; network: Schemas['NodeNetwork
           </CardFooter>
         </Card>
       </div>
+      <NetworkKind id={node.id} paths={network.paths} />
       {dialog}
     </div>
   );
