@@ -90,6 +90,8 @@ export const mailSection = z.object({
   id,
   hostName: mailDomainName,
   address: z.ipv4(),
+  /** An own address of this node that the service had before. The servers also listen there, for outdated DNS records. */
+  formerAddress: z.ipv4().optional(),
   /** The store that has the queue. */
   store: z.object({ name: directoryName, isOutside: z.boolean() }),
   /** The id of `MAIL_QUEUE_OWNER`, which no site has. */

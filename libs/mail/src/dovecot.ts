@@ -1,6 +1,6 @@
 import { MAIL_QUEUE_OWNER, MESSAGE_MAX_MEGABYTES } from '#libs/contracts';
 import { SITE_UIDS } from '#libs/domain';
-import type { MailPlan } from './mail-plan.js';
+import { listListenAddresses, type MailPlan } from './mail-plan.js';
 import type { MailPaths } from './places.js';
 
 /** Debian 12 has 2.3, and Debian 13 has 2.4. Neither reads the configuration of the other. */
@@ -36,7 +36,7 @@ log_path = ${paths.dovecotLog}
 hostname = ${service.hostName}
 postmaster_address = postmaster@${service.hostName}
 protocols = imap pop3 lmtp
-listen = ${service.address}
+listen = ${listListenAddresses(service).join(', ')}
 ssl = required
 ssl_min_protocol = TLSv1.2
 auth_mechanisms = plain login

@@ -5,7 +5,7 @@ export { createDkimKey, listMailRecords } from './dns-records.js';
 export { listFailedLogins, renderBlockedAddresses } from './dovecot-accounts.js';
 export type { DovecotVersion } from './dovecot.js';
 export { type MailFile, type MailProgram, renderMailFiles } from './mail-files.js';
-export { type MailPlan, type MailSite, planMail, planRoutes } from './mail-plan.js';
+export { listListenAddresses, type MailPlan, type MailSite, planMail, planRoutes } from './mail-plan.js';
 export { type MailPlaces, mailboxHomeOf, mailPathsOf, type MailPaths, QUEUE_DIRECTORIES } from './places.js';
 export { listMailNeeds, POSTFIX_MASTER } from './packages.js';
 export { MessageTrace, readQueueLine } from './postfix-output.js';

@@ -115,3 +115,7 @@ export function planRoutes(
   }
   return routes;
 }
+
+export const listListenAddresses = ({ address, formerAddress = address }: MailPlan['service']): string[] => [
+  ...new Set([address, formerAddress]),
+];

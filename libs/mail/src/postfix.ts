@@ -7,7 +7,7 @@ import {
   SITES_LOGIN,
   TEST_MAILBOX,
 } from '#libs/contracts';
-import type { MailPlan } from './mail-plan.js';
+import { listListenAddresses, type MailPlan } from './mail-plan.js';
 import type { MailPaths } from './places.js';
 
 /** The most addresses that one recipient may lead to through chains of forwarders. */
@@ -16,7 +16,7 @@ const EXPANSION_MAX = 50;
 /** Renders the files of Postfix's configuration directory, by name. */
 export const renderPostfixFiles = (plan: MailPlan, paths: MailPaths): Record<string, string> => ({
   'main.cf': renderMain(plan, paths),
-  'master.cf': renderMaster(plan.service.address),
+  'master.cf': renderMaster(listListenAddresses(plan.service)),
   domains: renderTable(
     plan.domains
       .filter(({ acceptsMail }) => acceptsMail)
@@ -148,11 +148,15 @@ const SUBMISSION = [
   'smtpd_client_connection_count_limit=80',
 ].map((setting) => `-o ${setting}`);
 
-/** The agent asks the service `check`, so that a flood of connections on port 25 does not look like a failure. */
-const renderMaster = (address: string): string => `# Written by directorate-agent; what is changed here is overwritten.
-${address}:${MAIL_PORTS.smtp} inet n - n - - smtpd
+const renderListeners = (address: string): string => `${address}:${MAIL_PORTS.smtp} inet n - n - - smtpd
 ${address}:${MAIL_PORTS.submission} inet n - n - - smtpd -o smtpd_tls_security_level=encrypt ${SUBMISSION.join(' ')}
-${address}:${MAIL_PORTS.submissions} inet n - n - - smtpd -o smtpd_tls_wrappermode=yes ${SUBMISSION.join(' ')}
+${address}:${MAIL_PORTS.submissions} inet n - n - - smtpd -o smtpd_tls_wrappermode=yes ${SUBMISSION.join(' ')}`;
+
+/** The agent asks the service `check`, so that a flood of connections on port 25 does not look like a failure. */
+const renderMaster = (
+  addresses: readonly string[],
+): string => `# Written by directorate-agent; what is changed here is overwritten.
+${addresses.map(renderListeners).join('\n')}
 check unix y - n - 5 smtpd -o syslog_name=check -o smtpd_milters=
 # Nothing is picked up, but "postqueue -f" fails without this service.
 pickup unix n - n - 1 pickup

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import type { MailPlaces, MailPlan } from '#libs/mail';
+import { listListenAddresses, type MailPlaces, type MailPlan } from '#libs/mail';
 import type { Clock } from '../shared/clock.js';
 import { replaceFile } from '../shared/run-files.js';
 import { findFullSites } from './free-space.js';
@@ -74,9 +74,12 @@ export class MailHolder {
 
   /** The programs cannot change their address, their queue or the host name in their lock files while they run. */
   private async keepRunning(service: MailPlan['service']): Promise<string | null> {
-    const { address, store, hostName } = service;
+    const { store, hostName } = service;
     const { servers, queue, places } = this.parts;
-    const [record, placement] = [`${places.run}/placement`, `${address} ${store.name} ${hostName}`];
+    const [record, placement] = [
+      `${places.run}/placement`,
+      `${listListenAddresses(service).join()} ${store.name} ${hostName}`,
+    ];
     const isSame = (await readFile(record, 'utf8').catch(() => null)) === placement;
     if (!isSame || (!this.isActive && !(await servers.isRunning('postfix')))) {
       await servers.stopServing();

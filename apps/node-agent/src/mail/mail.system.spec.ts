@@ -204,6 +204,20 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
     expect(await curl('imap://HOST/', 'ada@shop.example')).toMatch(/^curl: /);
   });
 
+  it('also answers at its former address, until that is given up', async () => {
+    const receiveAtFormer = async () => {
+      await rig.serve();
+      return receive('ada@shop.example', 'outdated', '-s', ADDRESSES.node);
+    };
+    await rig.apply({ ...section, formerAddress: ADDRESSES.node }, [shop, blog]);
+    await expect.poll(receiveAtFormer, SOON).toMatch(ACCEPTED);
+    await expectIn('ada@shop.example', 'outdated');
+    expect(await curl(`imaps://${ADDRESSES.node}/`, 'ada@shop.example')).toContain('INBOX');
+    await rig.apply(section, [shop, blog]);
+    await expect.poll(receiveAtFormer, SOON).toMatch(/Connection refused/);
+    await expectIn('ada@shop.example', 'outdated');
+  });
+
   it.each(['md5', 'sha512'])('accepts a password that another server has hashed with %s', async (name) => {
     expect(await curl('imaps://HOST/', `${name}@shop.example`)).toContain('INBOX');
   });

@@ -31,7 +31,7 @@ export class MailSections {
     const { service, placement } = await this.placements.decide(tx, context, isPublished);
     const store = service && (await tx.findOneBy(StoreEntity, { id: service.spec.store }));
     if (service === undefined || !store) return new Map();
-    const { hostName, address, prefixLength, queueUid, certificate, sitesPassword } = service.spec;
+    const { hostName, address, formerAddress, prefixLength, queueUid, certificate, sitesPassword } = service.spec;
     const [relay, issued] = [await readMailRelay(tx), await readServiceCertificate(tx, 'mail')];
     const appServers = machines.filter(({ roles }) => roles.includes('app-server'));
     const mail: MailSection = {
@@ -51,10 +51,15 @@ export class MailSections {
       relay: relay === undefined ? null : toServedRelay(relay),
       domains: await this.readDomains(tx),
     };
+    const isFormer = (one: { readonly address: string }): boolean => one.address === formerAddress;
+    const isFormerServed = context.nodeAddresses?.some(isFormer) === true;
     return new Map(
-      listMailNodes(machines).map(({ id }) => [
+      listMailNodes(machines).map(({ id, addresses }) => [
         id,
-        id === placement.singleId ? { mail, singleMail: { prefixLength } } : { mail },
+        {
+          mail: isFormerServed && addresses.some(isFormer) ? { ...mail, formerAddress } : mail,
+          ...(id === placement.singleId && { singleMail: { prefixLength } }),
+        },
       ]),
     );
   }

@@ -12,6 +12,8 @@ export interface MailServiceSpec {
   readonly store: string;
   /** Null if the address is a node's own. The service then runs on that node only. */
   readonly prefixLength: number | null;
+  /** The node address from which the service has moved. */
+  readonly formerAddress?: string | undefined;
   readonly queueUid: number;
   /** Self-signed, for use until a CA has issued one. The key is encrypted. */
   readonly certificate: { readonly certificatePem: string; readonly keyPem: string };

@@ -23,7 +23,7 @@ import { RoleSources } from '../../redundancy/sources/role-sources.js';
 import { MailConditions } from '../status/mail-conditions.js';
 import { listMailNodes } from '../model/mail-nodes.js';
 import { mailServiceApi, type MailServiceStatusView } from './mail-service.dto.js';
-import { assertServesMail, chooseNodeAddress } from './node-address.js';
+import { assertServesMail, chooseNodeAddress, findFormerAddress } from './node-address.js';
 
 const CERTIFICATE_DAYS = 3650;
 
@@ -72,6 +72,7 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
       ...fields,
       address,
       prefixLength: address === former?.address ? former.prefixLength : await this.checkAddress(tx, address),
+      formerAddress: findFormerAddress(former, address),
       certificate: hostName === former?.hostName ? former.certificate : await this.certify(tx, hostName),
       queueUid: former?.queueUid ?? (await reserveQueueUid(tx, row.id, store)),
       sitesPassword: former?.sitesPassword ?? (await this.services.encryptSecret(randomBytes(24).toString('hex'))),

@@ -3,6 +3,7 @@ import { DomainError } from '#libs/errors';
 import type { NodeAddress, SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { listMailNodes } from '../model/mail-nodes.js';
+import type { MailServiceSpec } from '../model/mail-service.entity.js';
 
 /** Chooses the address of a mail service that was given none. */
 export function chooseNodeAddress({ machines, nodeAddresses = [] }: SectionContext): string {
@@ -20,4 +21,10 @@ export function assertServesMail({ address, nodeId }: NodeAddress, { machines }:
   throw new DomainError('conflict', `${address} is the address of ${name}, which cannot run the mail service.`, {
     hint: 'Give that node the roles mail and app-server, and update its agent if it is from release 0.3 or earlier.',
   });
+}
+
+/** Finds the node address that a service has left when it has `address`. */
+export function findFormerAddress(before: MailServiceSpec | undefined, address: string): string | undefined {
+  const former = before?.prefixLength === null && before.address !== address ? before.address : before?.formerAddress;
+  return former === address ? undefined : former;
 }
