@@ -55,6 +55,7 @@ export { planLayout, type LayoutPlan } from './layout/plan-layout.js';
 export {
   isInOverlay,
   OVERLAY_DEVICE,
+  OVERLAY_PREFIX_LENGTHS,
   OVERLAY_MTU,
   overlayAddressOf,
   overlayMacOf,

@@ -110,7 +110,7 @@ export class KeepingNode {
       store,
       clock: systemClock,
       gate: { guard: done, carry, open: () => undefined, shut: () => undefined, announce: done },
-      drivers: { identity: driver, store: driver, manager: driver, database: driver },
+      drivers: { identity: driver, store: driver, manager: driver, database: driver, mail: driver },
       aloneBy: () => this.aloneBy,
       gapMs: (_role, from) => (from === null ? null : 120),
     });

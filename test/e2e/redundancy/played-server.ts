@@ -46,6 +46,8 @@ export class PlayedServers {
   director: PlayedServer | undefined;
   /** While this is a number, the first copy of a store has not finished. */
   syncPercent: number | null = null;
+  /** Adds to the reports of the servers. */
+  describeMore: (server: PlayedServer, state: MachineState) => Partial<MachineReport> = () => ({});
   private readonly timer = setInterval(() => this.all.map((server) => server.observe()), 200);
 
   constructor(
@@ -138,7 +140,7 @@ export class PlayedServer {
     renameSync(`${file}.new`, file);
   }
 
-  private holds(roleId: string): boolean {
+  holds(roleId: string): boolean {
     return this.node?.elector.report().some(({ id, state }) => id === roleId && state === 'active') ?? false;
   }
 
@@ -187,6 +189,7 @@ export class PlayedServer {
         isHeir: storeReplica.isEnding && this.holds(storeReplica.id),
       },
       failover: groups && { groups, trouble: null },
+      ...this.world.describeMore(this, state),
     };
   }
 

@@ -67,6 +67,7 @@ export const EXAMPLES: readonly string[] = [
   'rolling status',
   'rolling cancel',
   'rolling resume --skip',
+  'ha enable JOIN-KEY --witness WITNESS-KEY --site-address 198.51.100.7 --mail-address 198.51.100.25 --wait',
   'ha enable JOIN-KEY --witness WITNESS-KEY --addresses 10.0.0.5,10.0.0.6,10.0.0.7 --wait',
   'ha replace server-2 JOIN-KEY --dry-run',
   'ha status --wait',

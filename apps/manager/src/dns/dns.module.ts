@@ -42,7 +42,7 @@ import { ZoneStatuses } from './zone-statuses.js';
     DnsZoneToolsController,
   ],
   providers: [DnsBalancing, DnsSections, DnsServices, DnsWatch, DnsZones, NameServers, ZoneImports, ZoneStatuses],
-  exports: [DnsZones, ZoneImports],
+  exports: [DnsServices, DnsZones, ZoneImports],
 })
 export class DnsModule {
   constructor(view: ClusterViewReader, sections: DnsSections) {

@@ -1,6 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { SMS_PORTS } from '#libs/contracts';
+import { SFTP_PORT, SMS_PORTS } from '#libs/contracts';
+import { HEALTH_PATH } from '#libs/sites';
 import { ServiceConditions } from '../databases/status/service-conditions.js';
+import { readDnsService } from '../dns/dns-service.entity.js';
+import type { ViewedMachine } from '../fleet/machine-documents/cluster-view.js';
 import { readCluster } from '../fleet/cluster/read-cluster.js';
 import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
 import { ObservationsService } from '../fleet/observations/observations.js';
@@ -12,6 +15,7 @@ import { Failover } from '../load-balancing/failover/failover.service.js';
 import { RealServerEntity } from '../load-balancing/services/real-server.entity.js';
 import { VirtualServiceEntity } from '../load-balancing/services/virtual-service.entity.js';
 import { MailConditions } from '../mail/status/mail-conditions.js';
+import { OverlayService } from '../nodes/overlay/overlay.service.js';
 import { readEntities } from '../platform/database/prepared.js';
 import { rowsOf } from '../platform/database/rows-of.js';
 import { Transactor } from '../platform/database/transactor.js';
@@ -19,7 +23,7 @@ import { tieBreakerTroubles } from '../redundancy/roles/status/partnership-views
 import { RoleStatus } from '../redundancy/roles/status/role-status.js';
 import { roleViews } from '../redundancy/roles/status/role-views.js';
 import { voterViews } from '../redundancy/roles/status/voter-views.js';
-import type { Facts, NodeFacts, ServiceFacts } from './rules/facts.js';
+import { DETOUR_TAG, type Facts, type NodeFacts, type ServiceFacts } from './rules/facts.js';
 
 const WEB_PORTS = [80, 443];
 
@@ -35,12 +39,19 @@ export class FactsReader {
     private readonly databases: ServiceConditions,
     private readonly mail: MailConditions,
     private readonly siteServices: SiteServices,
+    private readonly overlay: OverlayService,
     private readonly transactor: Transactor,
   ) {}
 
   async read(): Promise<Facts> {
     const { reader } = this.transactor;
-    const { quorumIp, managerPair, topology } = await readCluster(reader);
+    const { quorumIp, managerPair, topology, overlay } = await readCluster(reader);
+    const { machines, virtualIps, nodeAddresses = [], addressProviders = [] } = await this.views.context(reader);
+    const sites = await rowsOf<Facts['sites'][number]>(
+      reader,
+      `SELECT id, virtual_ip AS address FROM site WHERE state <> 'archived' ORDER BY id`,
+    );
+    const uploadPorts = await this.siteServices.readFurtherPorts(reader);
     const snapshot = await this.roles.snapshot();
     const { tieBreaker } = snapshot.settings.spec;
     return {
@@ -53,16 +64,23 @@ export class FactsReader {
       roles: roleViews(snapshot),
       voters: voterViews(snapshot),
       stores: await readEntities(reader, StoreEntity, 'ORDER BY id'),
-      nodes: await this.readNodes(),
+      nodes: await this.readNodes(machines),
       failover: await this.failover.view(),
       databases: [...(await this.databases.read()).values()],
       mail: await this.mail.read(),
-      services: await this.readServices(),
+      services: await this.readServices(new Set(sites.map(({ address }) => address)), uploadPorts),
+      overlay,
+      overlayNodes: (await this.overlay.view(overlay)).nodes,
+      virtualIps: virtualIps.map(({ address }) => address),
+      nodeAddresses,
+      addressProviders,
+      sites,
+      sitePorts: [...WEB_PORTS, ...uploadPorts.filter((port) => port === SFTP_PORT)],
+      dnsAddresses: (await readDnsService(reader))?.spec.addresses ?? [],
     };
   }
 
-  private async readNodes(): Promise<NodeFacts[]> {
-    const { machines } = await this.views.context(this.transactor.reader);
+  private async readNodes(machines: readonly ViewedMachine[]): Promise<NodeFacts[]> {
     const nodes: NodeFacts[] = [];
     for (const node of await this.reports.readAll()) {
       const machine = machines.find(({ id }) => id === node.id);
@@ -73,25 +91,32 @@ export class FactsReader {
     return nodes;
   }
 
-  private async readServices(): Promise<ServiceFacts[]> {
+  private async readServices(
+    siteAddresses: ReadonlySet<string>,
+    uploadPorts: readonly number[],
+  ): Promise<ServiceFacts[]> {
     const { reader } = this.transactor;
     const services = await readEntities(reader, VirtualServiceEntity, 'ORDER BY id');
-    const servers = await readEntities(reader, RealServerEntity, 'WHERE node_id IS NOT NULL ORDER BY id');
+    const servers = await readEntities(reader, RealServerEntity, 'ORDER BY id');
     const statuses = await this.observations.virtualServices(services.map(({ id }) => id));
-    const sites = await rowsOf<{ address: string }>(
-      reader,
-      `SELECT DISTINCT virtual_ip AS address FROM site WHERE state <> 'archived'`,
-    );
-    const uploadPorts = await this.siteServices.readFurtherPorts(reader);
     return services.map((service, index) => {
       const status = statuses[index];
       const hasPort = (ports: readonly number[]): boolean => ports.some((port) => balances(service, port));
-      const hasSites = sites.some(({ address }) => (service.addresses ?? [service.address]).includes(address));
+      const addresses = service.addresses ?? (service.address === null ? [] : [service.address]);
+      // A service that checks the health page is for sites, even before a site has moved to its address.
+      const hasSites =
+        addresses.some((address) => siteAddresses.has(address)) ||
+        service.tags.includes(DETOUR_TAG) ||
+        service.health.checks.some((check) => 'target' in check && check.target === HEALTH_PATH);
       const otherRole = service.tags.includes('for:dns') ? 'dns' : hasPort(Object.values(SMS_PORTS)) ? 'sms' : null;
       return {
+        id: service.id,
         name: service.name,
+        tags: service.tags,
+        addresses,
+        balances: (port) => balances(service, port),
         role: hasSites && hasPort([...WEB_PORTS, ...uploadPorts]) ? 'app-server' : otherRole,
-        hasVisitors: hasSites && hasPort(WEB_PORTS) && service.isEnabled,
+        hasVisitors: hasSites && siteAddresses.size > 0 && hasPort(WEB_PORTS) && service.isEnabled,
         servers: servers
           .filter(({ virtualServiceId }) => virtualServiceId === service.id)
           .map((server) => ({ server, status: status === undefined ? null : serverStatusIn(status, server.id) })),

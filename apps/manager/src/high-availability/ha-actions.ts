@@ -7,6 +7,7 @@ import { RealServersService } from '../load-balancing/services/real-servers/real
 import { NodeJoiningService } from '../nodes/core/node-joining.service.js';
 import { NodesService } from '../nodes/core/nodes.service.js';
 import { PackageInstallations } from '../nodes/core/package-installations.service.js';
+import { OverlayService } from '../nodes/overlay/overlay.service.js';
 import type { Actor } from '../platform/actor/actor.js';
 import type { Scope } from '../platform/actor/scopes.js';
 import { SYSTEM_ACTOR } from '../platform/actor/system-actor.js';
@@ -15,12 +16,18 @@ import { ManagerPairService } from '../redundancy/manager-pair/manager-pair.serv
 import { RedundancySettings } from '../redundancy/roles/orders/redundancy-settings.js';
 import { RoleMoves } from '../redundancy/roles/orders/role-moves.js';
 import { DirectorDrills } from '../redundancy/roles/virtual-ips/director-drills.js';
+import { AddressActions } from './address-actions.js';
 import { PAUSED_TAG } from './rules/facts.js';
 import type { HaRun } from './rules/run.js';
 import type { Action } from './rules/verdict.js';
 
-/** The scopes that the actions would need as separate requests. */
-export const RUN_SCOPES: readonly Scope[] = ['cluster:write', 'nodes:write', 'services:write', 'storage:write'];
+const RUN_SCOPES: readonly Scope[] = ['cluster:write', 'nodes:write', 'services:write', 'storage:write'];
+
+/** Lists the scopes that the actions would need as separate requests. */
+export const listRunScopes = (steps: HaRun['steps']): readonly Scope[] =>
+  steps.some(({ goal }) => goal.kind === 'site-addresses' || goal.kind === 'mail-address')
+    ? [...RUN_SCOPES, 'addresses:write', 'sites:write']
+    : RUN_SCOPES;
 
 const ANY = { kind: 'any' } as const;
 const TERMS = { dryRun: false } as const;
@@ -42,13 +49,15 @@ export class HaActions {
     private readonly databases: DatabaseServices,
     private readonly moves: RoleMoves,
     private readonly drills: DirectorDrills,
+    private readonly overlay: OverlayService,
+    private readonly addresses: AddressActions,
     private readonly changes: ChangesService,
     private readonly cipher: SecretCipher,
   ) {}
 
   /** Returns the operation to wait for. A change of the configuration has none, because agents keep retrying it. */
   async carryOut(run: HaRun, action: Action): Promise<string | null> {
-    const actor = { ...SYSTEM_ACTOR, ...run.startedBy, scopes: new Set(RUN_SCOPES) };
+    const actor = { ...SYSTEM_ACTOR, ...run.startedBy, scopes: new Set(listRunScopes(run.steps)) };
     if (action.kind === 'install') return this.packages.begin(actor, action.nodeId, action.sets, false);
     if (action.kind === 'join') {
       const joinKey = (await this.cipher.decrypt(run.joinKeys[action.nodeId] ?? '')) ?? '';
@@ -121,6 +130,12 @@ export class HaActions {
         return this.moves.begin(actor, action.role, { isDrill: true }, false);
       case 'drill-directors':
         return this.drills.drill(actor);
+      case 'hand-over':
+        return this.moves.begin(actor, action.role, { nodeId: action.nodeId, isDrill: false }, false);
+      case 'enable-overlay':
+        return this.overlay.enable(actor, { network: action.network }, false);
+      default:
+        return this.addresses.carryOut(actor, action);
     }
   }
 }

@@ -9,7 +9,7 @@ import { AlarmsService } from '../records/alarms/alarms.service.js';
 import { REDUNDANCY } from '../redundancy/model/settings.entity.js';
 import type { ResumeHaRun, StartHaRun } from './api/ha-request.dto.js';
 import { type HaRunView, toHaRunView } from './api/ha-run.dto.js';
-import { RUN_SCOPES } from './ha-actions.js';
+import { listRunScopes } from './ha-actions.js';
 import { HaPlanner, type Plan } from './ha-planner.js';
 import { HaRunRepository } from './ha-run.repository.js';
 import { DEFAULT_TIMEOUT_SECONDS, type HaRun, isDrill, resetStep } from './rules/run.js';
@@ -30,11 +30,11 @@ export class HaRunsService {
 
   async start(actor: Actor, input: StartHaRun, dryRun: boolean): Promise<HaRunView> {
     // Planning connects to the hosts of the join keys, which needs the same permissions as the run.
-    if (input.joinKey !== undefined || input.witnessKey !== undefined) assertAllowed(actor);
+    if (input.joinKey !== undefined || input.witnessKey !== undefined) assertAllowed(actor, []);
     assertNotRunning(await this.runs.find());
     const plan = await this.planner.plan(actor, input);
     if (!dryRun) assertStartable(plan, input);
-    assertAllowed(actor);
+    assertAllowed(actor, plan.run.steps);
     const joinKeys: Record<string, string> = {};
     for (const { id, joinKey } of plan.hosts) joinKeys[id] = await this.cipher.encrypt(joinKey ?? '');
     const now = this.clock.now();
@@ -49,7 +49,7 @@ export class HaRunsService {
         timeoutSeconds: input.timeoutSeconds ?? DEFAULT_TIMEOUT_SECONDS,
       };
     });
-    return Object.assign(view, { obstacles: [...plan.obstacles], warnings: [...plan.warnings] });
+    return Object.assign(view, { obstacles: [...plan.obstacles], warnings: [...plan.warnings], network: plan.network });
   }
 
   cancel(actor: Actor, dryRun: boolean): Promise<HaRunView> {
@@ -60,7 +60,7 @@ export class HaRunsService {
   resume(actor: Actor, { skipDrill = false, timeoutSeconds }: ResumeHaRun, dryRun: boolean): Promise<HaRunView> {
     return this.change(actor, 'resume', dryRun, (stored) => {
       const run = assertUnfinished(stored);
-      assertAllowed(actor);
+      assertAllowed(actor, run.steps);
       assertNotRunning(run);
       const steps = run.steps.flatMap((step) =>
         step.isDone === true ? step : skipDrill && isDrill(step) ? [] : resetStep(step),
@@ -100,8 +100,8 @@ export class HaRunsService {
 
 const audited = ({ state, steps }: HaRun): object => ({ state, steps: steps.map(({ title }) => title) });
 
-function assertAllowed({ scopes }: Actor): void {
-  const missing = RUN_SCOPES.filter((scope) => !scopes.has(scope));
+function assertAllowed({ scopes }: Actor, steps: HaRun['steps']): void {
+  const missing = listRunScopes(steps).filter((scope) => !scopes.has(scope));
   if (missing.length > 0)
     throw new DomainError('forbidden', `This run also needs these scopes: ${missing.join(', ')}.`);
 }

@@ -1,6 +1,10 @@
 import { Module } from '@nestjs/common';
 import { ChangesModule } from '../changes/changes.module.js';
 import { SiteDatabasesModule } from '../databases/databases.module.js';
+import { DnsModule } from '../dns/dns.module.js';
+import { ClusterModule } from '../fleet/cluster/cluster.module.js';
+import { MachinesModule } from '../fleet/machines/machines.module.js';
+import { AddressesModule } from '../load-balancing/addresses/addresses.module.js';
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
 import { ObservationsModule } from '../fleet/observations/observations.module.js';
 import { SegmentModule } from '../fleet/segment/segment.module.js';
@@ -17,6 +21,7 @@ import { OperationsModule } from '../records/operations/operations.module.js';
 import { ManagerPairModule } from '../redundancy/manager-pair/manager-pair.module.js';
 import { RoleStatusModule } from '../redundancy/roles/status/role-status.module.js';
 import { WriterRolesModule } from '../redundancy/roles/writer-roles.module.js';
+import { AddressActions } from './address-actions.js';
 import { FactsReader } from './facts.reader.js';
 import { HaActions } from './ha-actions.js';
 import { HaPlanner } from './ha-planner.js';
@@ -28,7 +33,11 @@ import { HighAvailabilityController } from './high-availability.controller.js';
 /** Pairs everything on two servers in one run, and replaces a dead server. */
 @Module({
   imports: [
+    AddressesModule,
     ChangesModule,
+    ClusterModule,
+    DnsModule,
+    MachinesModule,
     SiteDatabasesModule,
     MachineStatesModule,
     ObservationsModule,
@@ -48,6 +57,6 @@ import { HighAvailabilityController } from './high-availability.controller.js';
     WriterRolesModule,
   ],
   controllers: [HighAvailabilityController],
-  providers: [FactsReader, HaActions, HaPlanner, HaRunRepository, HaRunsService, HaWatch],
+  providers: [AddressActions, FactsReader, HaActions, HaPlanner, HaRunRepository, HaRunsService, HaWatch],
 })
 export class HighAvailabilityModule {}

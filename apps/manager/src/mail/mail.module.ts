@@ -73,7 +73,7 @@ import { MailServiceWatch } from './status/mail-service-watch.js';
     MailStatuses,
     MailServiceWatch,
   ],
-  exports: [MailConditions, MailDomains, Mailboxes, MailForwarders, MailTools],
+  exports: [MailConditions, MailDomains, Mailboxes, MailForwarders, MailServices, MailTools],
 })
 export class SiteMailModule {
   constructor(

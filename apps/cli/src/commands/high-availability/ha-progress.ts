@@ -1,5 +1,8 @@
+import { networkInterfaces } from 'node:os';
 import { ApiProblem, type Schemas, unwrap } from '#libs/api-client';
 import { readCliConfig, writeCliConfig } from '#libs/config';
+import { isInNetwork } from '#libs/domain';
+import { OVERLAY_DEVICE, OVERLAY_PREFIX_LENGTHS } from '#libs/net';
 import { type ChangeOptions, isAwaited, secondsOf } from '../../change.js';
 import { EXIT, OperationFailed } from '../../exit-codes.js';
 import { safeText } from '../../output/table.js';
@@ -11,6 +14,7 @@ const POLL_MS = 2000;
 
 /** Makes the command fail if the run could not start. */
 export function printHaPlan({ printer }: Session, run: Run): void {
+  if (run.network !== undefined) printer.note(safeText(run.network));
   printer.table(run, run.steps, [
     { heading: 'STEP', cell: ({ title }) => title },
     { heading: 'IMPACT', cell: ({ impact }) => impact },
@@ -44,6 +48,13 @@ export async function reportHaRun(session: Session, started: Run, options: Chang
 const withHost = (url: string, address: string): string =>
   Object.assign(new URL(url), { hostname: address.includes(':') ? `[${address}]` : address }).origin;
 
+/** A node has the virtual IP on a device of its own, so it cannot reach another node's manager at that address. */
+function chooseManagerAddress({ to, internal }: Schemas['HaManagerMoveView']): string {
+  if (internal === undefined) return to;
+  const own = networkInterfaces()[OVERLAY_DEVICE] ?? [];
+  return own.some(({ address }) => isInNetwork(address, internal, OVERLAY_PREFIX_LENGTHS.ipv4)) ? internal : to;
+}
+
 /** Points the saved login to the pair's address, because the first server's own address does not fail over. */
 function saveManagerAddress({ config, printer }: Session, { managerMove }: Run): void {
   if (managerMove?.isDone !== true) return;
@@ -54,27 +65,28 @@ function saveManagerAddress({ config, printer }: Session, { managerMove }: Run):
     url === config.url &&
     withHost(url, managerMove.from) === new URL(url).origin
   )
-    writeCliConfig(file, { url: withHost(url, managerMove.to), token, caFile });
+    writeCliConfig(file, { url: withHost(url, chooseManagerAddress(managerMove)), token, caFile });
 }
 
 /** Prints the progress until the run ends or the time is up. While the manager is silent, both of its addresses are tried. */
 async function follow(session: Session, started: Run, limitSeconds: number): Promise<Run> {
   const { url, token } = session.config;
-  const clients = [session.api];
   // Only TLS proves that the host at the new address is the manager, and may get the token.
-  if (started.managerMove !== null && url?.startsWith('https:') === true)
-    clients.push(session.connect(token, withHost(url, started.managerMove.to)));
+  const connectToNewAddress = (): Session['api'] =>
+    started.managerMove !== null && url?.startsWith('https:') === true
+      ? session.connect(token, withHost(url, chooseManagerAddress(started.managerMove)))
+      : session.api;
+  let { api } = session;
   let [run, printed] = [started, ''];
   for (const deadline = Date.now() + limitSeconds * 1000; run.state === 'running' && Date.now() < deadline;) {
     await session.sleep(POLL_MS);
     let line = '… The manager does not answer. The run continues when a manager is back.';
     try {
-      const [api = session.api] = clients;
       run = unwrap(await api.GET('/api/v1/high-availability')).body.run ?? run;
       line = describeCurrentStep(run) ?? printed;
     } catch (error) {
       if (error instanceof ApiProblem && error.status < 500) throw error;
-      clients.reverse();
+      api = api === session.api ? connectToNewAddress() : session.api;
     }
     if (line !== printed) session.printer.note(safeText(line));
     printed = line;

@@ -19,6 +19,9 @@ interface StartOptions extends RunOptions, TieBreakerOptions {
   readonly witness?: string;
   readonly witnessName?: string;
   readonly addresses?: string[];
+  readonly siteAddress?: string[];
+  readonly mailAddress?: string;
+  readonly overlay?: boolean;
   readonly storeDevice?: string;
   readonly outageTolerance?: number;
   readonly failoverAdvert?: number;
@@ -37,6 +40,14 @@ export function addHighAvailability(program: Command, sessionOf: SessionOf): voi
     .argument('[join-key]', KEY)
     .option('--witness <join-key>', 'the key of a third host, which only votes')
     .option('--witness-name <name>', 'name of the witness (default: its hostname)')
+    .option(
+      '--site-address <list>',
+      "new address for the sites at the server's own address; may be IPV4,IPV6",
+      commaList,
+    )
+    .option('--mail-address <address>', "new address for a mail service at the server's own address")
+    .option('--overlay', 'use the encrypted overlay network (default: in a routed network, without --addresses)')
+    .option('--no-overlay', 'do not turn the overlay network on')
     .option('--outage-tolerance <time>', 'how long a server may be silent before its roles move', duration)
     .option('--failover-advert <ms>', "interval between the directors' VRRP adverts", wholeNumber)
     .action((key: string | undefined, options: StartOptions, command: Command) =>
@@ -96,7 +107,7 @@ const withStartOptions = (command: Command): Command =>
     .option('--dry-run', 'test the hosts and show the plan, without starting')
     .option(
       '--addresses <list>',
-      'comma-separated free addresses for the manager, the store and each database service',
+      'comma-separated free addresses for the manager, the store and each database service; not needed with the overlay',
       commaList,
     )
     .option('--name <name>', 'name of the new node (default: its hostname)')
@@ -122,6 +133,9 @@ async function start(
     tieBreaker: readTieBreaker(options),
     replacesNodeId,
     addresses,
+    siteAddresses: options.siteAddress,
+    mailAddress: options.mailAddress,
+    overlay: options.overlay,
     storeDevice,
     outageToleranceSeconds: options.outageTolerance,
     advertMilliseconds: options.failoverAdvert,

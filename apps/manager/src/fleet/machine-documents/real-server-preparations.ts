@@ -112,7 +112,9 @@ export class Preparations {
   byMachine(services: readonly ViewedVirtualService[]): Map<string, PreparationSet> {
     const all = new Map(this.view.machines.map(({ id }) => [id, new PreparationSet()]));
     for (const service of services) {
-      for (const target of this.listTargets(service)) all.get(target.machine.id)?.add(...this.for(service, target));
+      const managers = service.realServers.flatMap((server) => this.ofManagers(server));
+      for (const target of [...this.listTargets(service), ...managers])
+        all.get(target.machine.id)?.add(...this.for(service, target));
     }
     // A provider keeps routing to the former holder for a while, which can forward only packets to a local address.
     for (const virtualIp of this.shared) {
@@ -121,6 +123,15 @@ export class Preparations {
         all.get(id)?.add({ method: 'direct-routing', virtualIp });
     }
     return all;
+  }
+
+  /** A real server at the address of a manager pair can be on either of its nodes. */
+  private ofManagers(server: ViewedVirtualService['realServers'][number]): Target[] {
+    const { quorumIp, quorumCarrierIds = [], machines, sections } = this.view;
+    if (server.address !== quorumIp?.address || server.config.forwardingMethod !== 'direct-routing') return [];
+    return machines
+      .filter(({ id }) => quorumCarrierIds.includes(id) || sections?.get(id)?.['managerPair'] !== undefined)
+      .flatMap(({ id }) => this.ofServer({ ...server, nodeId: id }) ?? []);
   }
 
   private isShared(service: ViewedVirtualService): boolean {

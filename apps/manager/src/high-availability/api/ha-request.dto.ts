@@ -57,13 +57,31 @@ export class StartHaRun extends ResumeHaRun {
   @IsId()
   replacesNodeId?: string;
 
-  /** Free addresses in a network of both servers, in the order of `addressesNeeded`. */
+  /** Free addresses in a network of both servers, in the order of `addressesNeeded`. The overlay needs none. */
   @ApiPropertyOptional({ type: [String], maxItems: MOST_ADDRESSES, example: ['10.0.0.5', '10.0.0.6', '10.0.0.7'] })
   @Optional()
   @IsArray()
   @ArrayMaxSize(MOST_ADDRESSES)
   @IsAddress({ each: true })
   addresses?: string[];
+
+  /** The virtual IPs to which the sites move from the first server's own address: one for each address family. */
+  @ApiPropertyOptional({ type: [String], maxItems: 2, example: ['198.51.100.7'] })
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(2)
+  @IsAddress({ each: true })
+  siteAddresses?: string[];
+
+  /** The IPv4 address to which the mail service moves from the first server's own address. */
+  @Optional()
+  @IsAddress()
+  mailAddress?: string;
+
+  /** Whether to turn the overlay network on. By default, it is turned on in a routed network, unless `addresses` are given. */
+  @Optional()
+  @IsBoolean()
+  overlay?: boolean;
 
   /** An empty device on the new server. Only for a store that is on a device. */
   @Optional()

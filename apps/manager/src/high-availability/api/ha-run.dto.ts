@@ -2,6 +2,7 @@ import { ApiProperty } from '@nestjs/swagger';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import { type Facts, findManagerNode } from '../rules/facts.js';
 import { assignAddresses, listStores } from '../rules/layout.js';
+import { needsMailAddress, needsSiteAddress } from '../rules/public-addresses.js';
 import { type HaRun, RUN_STATES, type Step } from '../rules/run.js';
 
 const STEP_STATES = ['pending', 'running', 'done', 'stopped'] as const;
@@ -28,6 +29,10 @@ export class HaFailureView {
 export class HaManagerMoveView {
   from!: string;
   to!: string;
+
+  /** The manager's address in the overlay network, which the nodes themselves use instead. */
+  internal?: string;
+
   isDone!: boolean;
 }
 
@@ -53,6 +58,9 @@ export class HaRunView {
   /** In the response to a start, the warnings from the tests of the new hosts. */
   @ApiProperty({ type: [String] })
   warnings!: string[];
+
+  /** In the response to a start, what the test packets have shown about the network of the second server. */
+  network?: string;
 
   @ApiProperty({ type: HaFailureView, nullable: true })
   failure!: HaFailureView | null;
@@ -88,6 +96,15 @@ export class HaRequirementsView {
   @ApiProperty({ type: [String] })
   addressesNeeded!: string[];
 
+  /** Whether the overlay network is on. It then provides those addresses. */
+  hasOverlay!: boolean;
+
+  /** Whether the sites are at the first server's own address, and need one that can move. */
+  needsSiteAddress!: boolean;
+
+  /** The same for the mail service. */
+  needsMailAddress!: boolean;
+
   /** Whether a new server needs an empty device for its copy of the store. */
   needsStoreDevice!: boolean;
 
@@ -104,21 +121,29 @@ export function toRequirementsView(facts: Facts): HaRequirementsView {
   return {
     isPaired: pair !== null,
     addressesNeeded: assignAddresses(facts, firstId, []).flatMap(({ isNew, purpose }) => (isNew ? purpose : [])),
+    hasOverlay: facts.overlay !== null,
+    needsSiteAddress: needsSiteAddress(facts, firstId),
+    needsMailAddress: needsMailAddress(facts, firstId),
     needsStoreDevice: listStores(facts, firstId).some(({ device }) => device !== null),
     silentNodes: own.flatMap(({ id, name, report }) => (report === null ? { nodeId: id, name } : [])),
   };
 }
 
+function findManagerMove({ steps, formerManagerAddress: from }: HaRun): HaManagerMoveView | null {
+  const [pair, panel] = steps.flatMap(({ goal, isDone = false }) =>
+    goal.kind === 'manager-pair' || goal.kind === 'panel' ? { to: goal.address, isDone } : [],
+  );
+  if (pair === undefined || from === null || from === pair.to) return null;
+  return panel === undefined ? { from, ...pair } : { from, ...panel, internal: pair.to };
+}
+
 export function toHaRunView(run: HaRun): HaRunView {
-  const { id, title, state, failure, createdAt, finishedAt, formerManagerAddress: from } = run;
+  const { id, title, state, failure, createdAt, finishedAt } = run;
   const stateOf = ({ isDone, startedAt }: Step): HaStepView['state'] => {
     if (isDone === true) return 'done';
     if (startedAt === undefined) return 'pending';
     return state === 'running' ? 'running' : 'stopped';
   };
-  const [managerMove = null] = run.steps.flatMap(({ goal, isDone = false }) =>
-    goal.kind === 'manager-pair' && from !== null && from !== goal.address ? { from, to: goal.address, isDone } : [],
-  );
   const steps = run.steps.map((step) => ({
     title: step.title,
     state: stateOf(step),
@@ -134,7 +159,7 @@ export function toHaRunView(run: HaRun): HaRunView {
     obstacles: [],
     warnings: [],
     failure,
-    managerMove,
+    managerMove: findManagerMove(run),
     createdAt,
     finishedAt,
   };

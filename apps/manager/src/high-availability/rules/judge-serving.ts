@@ -1,6 +1,6 @@
 import { hasApplied } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
-import { type Facts, listServersOn, type NodeFacts, PAUSED_TAG, type ServerFacts } from './facts.js';
+import { type Facts, isInService, listServersOn, type NodeFacts, PAUSED_TAG, type ServerFacts } from './facts.js';
 import { whyMailUnready } from './mail-readiness.js';
 import { act, addRoles, getNode, type Situation, type Verdict, waitFor } from './verdict.js';
 
@@ -32,10 +32,9 @@ export function whyNotServing({ stores, nodes }: Facts, node: NodeFacts): string
 
 function whyNoVisitors({ services }: Facts, { id, name }: NodeFacts): string | null {
   for (const service of services.filter(({ hasVisitors }) => hasVisitors)) {
-    for (const { server, status } of listServersOn([service], id)) {
-      if (server.adminState !== 'enabled' || status?.state !== 'up' || (status.kernel?.weight ?? 0) === 0)
-        return `${name} gets no visitors of ${service.name} yet. ${status?.reason ?? ''}`.trim();
-    }
+    const idle = listServersOn([service], id).find((server) => !isInService(server));
+    if (idle !== undefined)
+      return `${name} gets no visitors of ${service.name} yet. ${idle.status?.reason ?? ''}`.trim();
   }
   return null;
 }
@@ -68,6 +67,11 @@ const listSiteServers = ({ services }: Facts, nodeId: string): ServerFacts[] =>
     nodeId,
   );
 
+/** Whether a draining server still gets new connections, or has some that are worth waiting for. */
+export const isBusy = ({ server, status }: ServerFacts, now: Date): boolean =>
+  (status?.kernel?.weight ?? 0) > 0 ||
+  (status?.activeConnections !== 0 && now.getTime() - server.updatedAt.getTime() < DRAIN_MS);
+
 /** Sends new visitors to the second server only, and lets the open requests on the first server end. */
 export function judgeDrained({ facts, firstId, secondId }: Situation): Verdict {
   const servers = listSiteServers(facts, firstId);
@@ -76,10 +80,7 @@ export function judgeDrained({ facts, firstId, secondId }: Situation): Verdict {
     const drain = act({ kind: 'set-server', server: enabled.server, adminState: 'drain' });
     return waitFor(whyNoVisitors(facts, getNode(facts, secondId))) ?? drain;
   }
-  const isBusy = ({ server, status }: ServerFacts): boolean =>
-    (status?.kernel?.weight ?? 0) > 0 ||
-    (status?.activeConnections !== 0 && facts.now.getTime() - server.updatedAt.getTime() < DRAIN_MS);
-  return waitFor(servers.some(isBusy) ? 'Open connections are ending.' : null);
+  return waitFor(servers.some((server) => isBusy(server, facts.now)) ? 'Open connections are ending.' : null);
 }
 
 /** Ends the first server's direct use of its store's disk, which would keep DRBD from taking the disk over. */

@@ -4,6 +4,15 @@ import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import { replicaStatus } from '../../storage/stores/replica-status.js';
 import { livingReplica, type Replica } from '../../storage/model/replica.js';
 import { type Facts, findNode } from './facts.js';
+import {
+  judgeDetour,
+  judgeMailAddress,
+  judgeMailReturned,
+  judgeNoDetour,
+  judgeSiteAddresses,
+  judgeSitesMoved,
+} from './judge-addresses.js';
+import { judgeOverlay, judgeOverlayServers, judgePanel, judgeProviders } from './judge-overlay.js';
 import { judgeDrained, judgeNotServing, judgeServing } from './judge-serving.js';
 import { findLossObstacles } from './obstacles.js';
 import { whyDirectorsUnready, whyRoleUnready, whyUnready } from './readiness.js';
@@ -40,10 +49,23 @@ const JUDGES: Judges = {
 
   packages({ facts, hasActed }, { nodeId, sets }) {
     if (!hasActed) return act({ kind: 'install', nodeId, sets });
+    if (!sets.includes('voter')) return null;
     // The voters are chosen by what the nodes report.
     const { name, report } = getNode(facts, nodeId);
     return waitFor(report?.hasEtcd === true ? null : `${name} has not reported its new packages yet.`);
   },
+
+  overlay: (situation, { network }) => judgeOverlay(situation, network),
+  'overlay-servers': judgeOverlayServers,
+  providers: (situation, { addresses }) => judgeProviders(situation, addresses),
+  panel: (situation, { address }) => judgePanel(situation, address),
+
+  detour: judgeDetour,
+  'no-detour': judgeNoDetour,
+  'site-addresses': (situation, { addresses }) => judgeSiteAddresses(situation, addresses),
+  'sites-moved': (situation, { moves }) => judgeSitesMoved(situation, moves),
+  'mail-address': (situation, { address }) => judgeMailAddress(situation, address),
+  'mail-returned': judgeMailReturned,
 
   tolerance: ({ facts }, { seconds }) =>
     facts.outageToleranceSeconds === seconds ? null : act({ kind: 'set-tolerance', seconds }),

@@ -1,4 +1,5 @@
 import type { MachineRole } from '#libs/domain';
+import type { OverlayNetworks } from '#libs/net';
 import { type DatabaseServiceEntity, nodeIdsOf } from '../../databases/model/database-service.entity.js';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
@@ -7,7 +8,7 @@ import type { StoreEntity } from '../../storage/model/store.entity.js';
 import { type Facts, findNode, type NodeFacts } from './facts.js';
 
 /** A member, or a host that is about to join. */
-export type Host = Pick<ViewedMachine, 'id' | 'name' | 'addresses' | 'messages'>;
+export type Host = Pick<ViewedMachine, 'id' | 'name' | 'addresses' | 'messages' | 'networkPaths' | 'routedNetworks'>;
 
 /** The hosts of a run, and what the admin has chosen. */
 export interface Layout {
@@ -16,7 +17,13 @@ export interface Layout {
   readonly witness: Host | null;
   /** The dead node that `second` or `witness` replaces. */
   readonly lost: NodeFacts | null;
+  /** For the manager, the store and the databases: those of the admin, and then the free ones of the overlay. */
   readonly addresses: readonly string[];
+  /** The virtual IPs that take the place of the first server's own addresses. IPv4 comes first. */
+  readonly siteAddresses: readonly string[];
+  readonly mailAddress: string | null;
+  /** The networks that the overlay has, or will get. Null if the pair does not use it. */
+  readonly overlay: OverlayNetworks | null;
   readonly storeDevice: string | null;
   readonly outageToleranceSeconds: number | null;
   readonly advertMilliseconds: number | null;

@@ -17,10 +17,21 @@ const factsWith = (roles: object[]) =>
     stores: [],
     databases: [],
     services: [],
+    virtualIps: [],
+    nodeAddresses: [],
   }) as unknown as Facts;
 
 function planGoals(messages: number): Goal[] {
-  const layout = { first, second: { ...second, messages }, witness: null, lost: null, addresses: [] };
+  const layout = {
+    first,
+    second: { ...second, messages },
+    witness: null,
+    lost: null,
+    addresses: [],
+    siteAddresses: [],
+    mailAddress: null,
+    overlay: null,
+  };
   return planSteps(factsWith([]), layout as unknown as Layout).map(({ goal }) => goal);
 }
 

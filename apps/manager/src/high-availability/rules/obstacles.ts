@@ -1,17 +1,18 @@
 import { canonicalAddress, familyOf, isPrivateAddress } from '#libs/domain';
+import { isInOverlay } from '#libs/net';
 import { nodeIdsOf } from '../../databases/model/database-service.entity.js';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import { livingReplica } from '../../storage/model/replica.js';
 import { namesIn } from '../../platform/common/names-in.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
-import { describeAddressFault } from '../../redundancy/groups/role-addresses.js';
+import { type AddressOwner, describeAddressFault } from '../../redundancy/groups/role-addresses.js';
 import type { Facts, NodeFacts } from './facts.js';
 import { assignAddresses, type Layout, listDatabases, listStores } from './layout.js';
+import { findNetworkObstacles, obstacleIf } from './network-obstacles.js';
+import { listFreeOverlayAddresses } from './overlay-choice.js';
 
 /** The first message version whose agents install packages and mount their own exports. */
 const OLDEST_MESSAGES = 3;
-
-const obstacleIf = (isTrue: boolean, text: string): string[] => (isTrue ? [text] : []);
 
 /** Lists the reasons why a run could not finish, as far as they are known before it changes anything. */
 export function findObstacles(facts: Facts, layout: Layout): string[] {
@@ -37,6 +38,7 @@ export function findObstacles(facts: Facts, layout: Layout): string[] {
         ...obstacleIf(isInMaintenance, `${name} is in maintenance. End that first.`),
       ]),
       ...findRouterObstacles(facts, layout),
+      ...findNetworkObstacles(facts, layout, listOwners(facts, layout)),
       ...(lost === null ? [] : findLossObstacles(facts, first, lost)),
       ...(lost !== null && witness !== null
         ? []
@@ -47,11 +49,13 @@ export function findObstacles(facts: Facts, layout: Layout): string[] {
 
 function findRouterObstacles(
   { nodes, roles, failover }: Facts,
-  { routerAddress, second, witness, addresses }: Layout,
+  { routerAddress, second, witness, addresses, siteAddresses, mailAddress }: Layout,
 ): string[] {
   if (routerAddress === null) return [];
   const ofCluster = [
     ...addresses,
+    ...siteAddresses,
+    ...(mailAddress === null ? [] : [mailAddress]),
     ...failover.unprotected,
     ...[...roles, ...failover.groups].flatMap((one) => one.addresses),
     ...[...nodes, second].flatMap((host) => host.addresses.map(({ address }) => address)),
@@ -94,15 +98,13 @@ function findPairObstacles(facts: Facts, { first, second, lost, storeDevice }: L
   ];
 }
 
-function findAddressObstacles(facts: Facts, { first, second, witness, addresses }: Layout): string[] {
-  const uses = assignAddresses(facts, first.id, addresses);
-  const needed = uses.filter(({ isNew }) => isNew).map(({ purpose }) => purpose);
+function listOwners(facts: Facts, { second, witness }: Layout): AddressOwner[] {
   const { groups, unprotected } = facts.failover;
   const moving = [
     ...facts.roles,
     { name: 'the cluster', addresses: [...unprotected, ...groups.flatMap((one) => one.addresses)] },
   ];
-  const owners = [
+  return [
     ...facts.nodes,
     second,
     ...(witness === null ? [] : [witness]),
@@ -111,9 +113,22 @@ function findAddressObstacles(facts: Facts, { first, second, witness, addresses 
       addresses: one.addresses.map((address) => ({ address, prefixLength: 0 })),
     })),
   ];
+}
+
+function findAddressObstacles(facts: Facts, layout: Layout): string[] {
+  const { first, second, addresses, overlay } = layout;
+  const uses = assignAddresses(facts, first.id, addresses);
+  const needed = uses.filter(({ isNew }) => isNew).map(({ purpose }) => purpose);
+  const owners = listOwners(facts, layout);
+  const otherwise = overlay === null ? ' Or use the overlay network (--overlay), which has its own.' : '';
   return uses.flatMap(({ id, purpose, address, isNew }) => {
-    if (address === null) return `Give one free address for each of these: ${needed.join(', ')}.`;
+    if (address === null) return `Give one free address for each of these: ${needed.join(', ')}.${otherwise}`;
     const subject = `The address ${address} for ${purpose}`;
+    if (overlay !== null && isInOverlay(address, overlay))
+      return obstacleIf(
+        isNew && !listFreeOverlayAddresses(facts, overlay).includes(address),
+        `${subject} is not free in the overlay network. Leave it out.`,
+      );
     const fault = describeAddressFault(address, [first, second], isNew ? owners : null);
     if (fault !== null) return `${subject} ${fault}.`;
     const [own, other] = [first, second].map((host) => networkOf(address, host.addresses)?.prefixLength);

@@ -2,32 +2,26 @@ import { HOSTING_PACKAGE_SETS, type PackageSet, ROLE_PACKAGE_SETS, ROLE_PACKAGE_
 import type { MachineRole } from '#libs/domain';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import { livingReplica } from '../../storage/model/replica.js';
-import { type Facts, listServersOn, type NodeFacts } from './facts.js';
+import { DETOUR_TAG, type Facts, listNodeAddresses, listServersOn, type NodeFacts } from './facts.js';
 import { assignAddresses, type Host, type Layout, listDatabases, listSharedRoles, listStores } from './layout.js';
-import type { Goal, PlannedStep } from './run.js';
+import { planMailAddress, planOverlay, planProviderCheck, planPublicServices, planSiteMove } from './plan-network.js';
+import { install, MAIL_PAUSE, step, when } from './planned-step.js';
+import type { PlannedStep } from './run.js';
 
 const STORE_PAUSE = 'Requests to sites wait while the store is mounted again, and some fail.';
-const MAIL_PAUSE = 'Mail pauses for some seconds.';
 const MANAGER_PAUSE = 'The panel and the API are unavailable while the manager restarts.';
 
-const step = (title: string, goal: Goal, impact?: string): PlannedStep => ({
-  title,
-  goal,
-  ...(impact === undefined ? {} : { impact }),
-});
-const when = <T>(isNeeded: boolean, ...items: T[]): T[] => (isNeeded ? items : []);
 const join = ({ id, name }: Host, role: MachineRole): PlannedStep =>
   step(`Add ${name} to the cluster`, { kind: 'joined', nodeId: id, name, role });
-const install = ({ id, name }: Host, sets: readonly PackageSet[]): PlannedStep =>
-  step(`Install missing packages on ${name}`, { kind: 'packages', nodeId: id, sets });
 const READY = step('Check that each server can take over', { kind: 'ready' });
 
 /** Lists the steps of a run. A step whose goal is already reached changes nothing. */
 export function planSteps(facts: Facts, layout: Layout): PlannedStep[] {
   const { first, second, witness, lost, outageToleranceSeconds: seconds, advertMilliseconds } = layout;
   const removal = lost === null ? [] : planRemoval(facts, lost);
-  const witnessSteps = witness === null ? [] : [join(witness, 'witness'), install(witness, ['voter'])];
-  if (lost !== null && witness !== null) return [...removal, ...witnessSteps, READY];
+  const baseSets: PackageSet[] = ['voter', ...when<PackageSet>(layout.overlay !== null, 'overlay')];
+  const witnessSteps = witness === null ? [] : [join(witness, 'witness'), install(witness, baseSets)];
+  if (lost !== null && witness !== null) return [...removal, ...witnessSteps, ...planOverlay(facts, layout), READY];
 
   const roles = listSharedRoles(facts, first.id, second.id);
   const baseRoles = roles.filter((role) => role === 'director' || role === 'storage');
@@ -35,7 +29,7 @@ export function planSteps(facts: Facts, layout: Layout): PlannedStep[] {
   const addressOf = (id: string): string => uses.find((use) => use.id === id)?.address ?? 'a free address';
   const databases = listDatabases(facts, first.id);
   const sets: PackageSet[] = [
-    'voter',
+    ...baseSets,
     ...when<PackageSet>(roles.includes('director'), 'director-pair'),
     ...when<PackageSet>(listStores(facts, first.id).length > 0, 'store', 'store-replica'),
     ...when<PackageSet>(databases.length > 0, 'database', 'database-pair'),
@@ -46,6 +40,11 @@ export function planSteps(facts: Facts, layout: Layout): PlannedStep[] {
   const roleSets = ROLE_PACKAGE_SETS.filter(
     (set) => roles.includes(set) && second.messages >= ROLE_PACKAGE_SETS_VERSION,
   );
+  const giveRoles = when(
+    baseRoles.length > 0,
+    step(`Give ${second.name} its roles: ${baseRoles.join(', ')}`, { kind: 'roles', roles: baseRoles }),
+  );
+  const providerCheck = planProviderCheck(facts, layout);
   return [
     ...removal,
     // Both hosts join before the long installations, because their keys expire.
@@ -53,17 +52,18 @@ export function planSteps(facts: Facts, layout: Layout): PlannedStep[] {
     ...witnessSteps,
     install(first, sets),
     install(second, [...sets, ...siteSets, ...roleSets]),
+    ...planOverlay(facts, layout),
+    // The second server gets the provider's credentials as a director.
+    ...when(providerCheck.length > 0, ...giveRoles, ...providerCheck),
     ...(seconds === null ? [] : [step(`Set the outage tolerance to ${seconds} s`, { kind: 'tolerance', seconds })]),
     step(
       `Pair the managers at ${addressOf('manager')}`,
       { kind: 'manager-pair', address: addressOf('manager') },
       MANAGER_PAUSE,
     ),
-    ...when(
-      baseRoles.length > 0,
-      step(`Give ${second.name} its roles: ${baseRoles.join(', ')}`, { kind: 'roles', roles: baseRoles }),
-    ),
+    ...when(providerCheck.length === 0, ...giveRoles),
     ...when(roles.includes('director'), step('Pair the directors', { kind: 'director-pair', advertMilliseconds })),
+    ...planMailAddress(layout),
     ...planSites(
       facts,
       layout,
@@ -77,8 +77,10 @@ export function planSteps(facts: Facts, layout: Layout): PlannedStep[] {
         spec.address === null ? 'Connections to the databases fail until the new address is up.' : undefined,
       ),
     ),
+    ...planPublicServices(facts, layout),
     ...planTieBreaker(layout),
-    ...when(!layout.skipDrill, ...planDrills(facts, first, roles, addressOf)),
+    ...when(!layout.skipDrill, ...planDrills(facts, layout, roles, addressOf)),
+    ...planSiteMove(facts, layout),
     READY,
   ];
 }
@@ -88,7 +90,7 @@ const planTieBreaker = ({ routerAddress: address }: Layout): PlannedStep[] =>
 
 function planSites(
   facts: Facts,
-  { first, second, storeDevice }: Layout,
+  { first, second, storeDevice, mailAddress }: Layout,
   roles: readonly MachineRole[],
   addressOf: (id: string) => string,
 ): PlannedStep[] {
@@ -112,26 +114,45 @@ function planSites(
     STORE_PAUSE,
   );
   const copy = step(`Copy the store ${name} to ${second.name}`, { kind: 'replica-in-sync', storeId });
+  const own = when(first.roles.includes('director'), ...listNodeAddresses(facts, first.id)).join(' and ');
+  const endDetour = step(
+    "Stop balancing the server's own address",
+    { kind: 'no-detour' },
+    'Transfers that last for more than a minute are ended.',
+  );
+  const hasOldMailAddress = mailAddress !== null || facts.mail?.service.spec.formerAddress !== undefined;
+  const returnMail = when(
+    hasOldMailAddress,
+    step(`Return the mail service to ${first.name}`, { kind: 'mail-returned' }, MAIL_PAUSE),
+  );
+  const hasDetour = facts.services.some(({ tags }) => tags.includes(DETOUR_TAG));
   // Sites use the disk of their own node directly until the store has had a replica.
   if (store.replica !== null || !roles.includes('app-server'))
-    return [replicate, ...serve(second), ...serve(first), copy];
+    return [replicate, ...serve(second), ...serve(first), ...when(hasDetour, ...returnMail, endDetour), copy];
   return [
     ...serve(second),
+    ...when(own !== '', step(`Balance ${own} to both servers`, { kind: 'detour' })),
     step(`Send all visitors to ${second.name}`, { kind: 'drained' }),
     step(
       `Stop the sites on ${first.name}`,
       { kind: 'not-serving' },
-      ['Transfers and cron jobs that still run there are ended.', ...when(hasMail, MAIL_PAUSE)].join(' '),
+      [
+        'Transfers and cron jobs that still run there are ended.',
+        ...when(hasMail, MAIL_PAUSE),
+        ...when(hasOldMailAddress, 'Until mail returns, its old address refuses connections, and senders retry.'),
+      ].join(' '),
     ),
     replicate,
     ...serve(first),
+    ...returnMail,
+    ...when(own !== '', endDetour),
     copy,
   ];
 }
 
 function planDrills(
   facts: Facts,
-  first: NodeFacts,
+  { first, mailAddress }: Layout,
   roles: readonly MachineRole[],
   addressOf: (id: string) => string,
 ): PlannedStep[] {
@@ -148,8 +169,10 @@ function planDrills(
     ...listStores(facts, first.id).map(({ id, name }) =>
       drill(`the store ${name}`, addressOf(id), 'Requests to sites wait twice.'),
     ),
-    ...(facts.mail !== null && roles.includes('mail')
-      ? [drill('the mail service', facts.mail.service.spec.address, 'Mail clients reconnect twice.')]
+    ...(facts.mail !== null &&
+    roles.includes('mail') &&
+    (mailAddress !== null || facts.mail.service.spec.prefixLength !== null)
+      ? [drill('the mail service', mailAddress ?? facts.mail.service.spec.address, 'Mail clients reconnect twice.')]
       : []),
     drill('the manager', addressOf('manager'), MANAGER_PAUSE),
   ];

@@ -5,12 +5,22 @@ import type { OperationActor } from '../../platform/actor/actor.js';
 export const RUN_STATES = ['running', 'succeeded', 'failed', 'cancelled'] as const;
 export const DEFAULT_TIMEOUT_SECONDS = 1800;
 
+/** A node address, and the virtual IP that takes its place. */
+export interface AddressMove {
+  readonly from: string;
+  readonly to: string;
+}
+
 /** The state that a step must reach. Goals are stored, so every later release must understand them. */
 export type Goal =
   | { readonly kind: 'joined'; readonly nodeId: string; readonly name: string; readonly role: MachineRole }
   | { readonly kind: 'packages'; readonly nodeId: string; readonly sets: readonly PackageSet[] }
   | { readonly kind: 'tolerance'; readonly seconds: number }
-  | { readonly kind: 'manager-pair' | 'tie-breaker'; readonly address: string }
+  | { readonly kind: 'manager-pair' | 'tie-breaker' | 'mail-address' | 'panel'; readonly address: string }
+  | { readonly kind: 'overlay'; readonly network: string }
+  | { readonly kind: 'providers' | 'site-addresses'; readonly addresses: readonly string[] }
+  | { readonly kind: 'sites-moved'; readonly moves: readonly AddressMove[] }
+  | { readonly kind: 'overlay-servers' | 'detour' | 'no-detour' | 'mail-returned' }
   | { readonly kind: 'roles'; readonly roles: readonly MachineRole[] }
   | { readonly kind: 'director-pair'; readonly advertMilliseconds: number | null }
   | { readonly kind: 'serving'; readonly nodeId: string; readonly roles: readonly MachineRole[] }

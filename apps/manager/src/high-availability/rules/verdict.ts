@@ -7,8 +7,23 @@ import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.
 import { type Facts, findNode, type NodeFacts } from './facts.js';
 import type { Servers, Step } from './run.js';
 
+/** A change of the addresses at which clients are served. */
+export type AddressAction =
+  | { readonly kind: 'add-detour'; readonly address: string; readonly port: number; readonly target: string }
+  | { readonly kind: 'remove-service'; readonly serviceId: string }
+  | { readonly kind: 'copy-server'; readonly server: RealServerEntity; readonly address: string }
+  | { readonly kind: 'remove-server'; readonly server: RealServerEntity }
+  | { readonly kind: 'offer-services'; readonly addresses: readonly string[] }
+  | { readonly kind: 'add-panel-service'; readonly address: string; readonly managerAddress: string }
+  | { readonly kind: 'move-sites'; readonly siteIds: readonly string[]; readonly address: string }
+  | { readonly kind: 'move-dns'; readonly from: string; readonly to: string }
+  | { readonly kind: 'move-mail'; readonly serviceId: string; readonly address: string };
+
 /** One request to another part of the manager. */
 export type Action =
+  | AddressAction
+  | { readonly kind: 'enable-overlay'; readonly network: string }
+  | { readonly kind: 'hand-over'; readonly role: WriterRoleView; readonly nodeId: string }
   | { readonly kind: 'join'; readonly nodeId: string; readonly name: string; readonly role: MachineRole }
   | { readonly kind: 'remove-node'; readonly nodeId: string; readonly name: string }
   | { readonly kind: 'install'; readonly nodeId: string; readonly sets: readonly PackageSet[] }

@@ -9,6 +9,7 @@ import { LinesField } from '../../ui/dialogs/lines-field.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 import { TieBreakerFields } from '../redundancy/tie-breaker.js';
 import { Tick } from '../redundancy/rolling-runs/run-options.js';
+import { AddressFields } from './address-fields.js';
 import { Remarks, Steps } from './steps.js';
 
 type Request = Schemas['StartHaRun'];
@@ -53,10 +54,9 @@ function HostFields(props: {
   onChange: (next: Request) => void;
 }): ReactElement {
   const { requirements, request, onChange } = props;
-  const { isPaired, addressesNeeded, needsStoreDevice } = requirements;
+  const { isPaired, needsStoreDevice } = requirements;
   const isReplacement = request.replacesNodeId !== undefined;
   const hasNewHost = isReplacement || !isPaired;
-  const addresses = addressesNeeded.map((_purpose, index) => request.addresses?.[index] ?? '');
   const bind = (field: 'joinKey' | 'witnessKey' | 'name' | 'witnessName' | 'storeDevice') => {
     const { [field]: value = '', ...others } = request;
     const change = (next: string): void => onChange(next === '' ? others : { ...others, [field]: next });
@@ -67,16 +67,7 @@ function HostFields(props: {
       {hasNewHost && <LinesField {...bind('joinKey')} help={t.joinKeyHelp} />}
       {!isReplacement && <LinesField {...bind('witnessKey')} help={t.witnessKeyHelp} />}
       {!isReplacement && <TieBreakerChoice request={request} onChange={onChange} />}
-      {addressesNeeded.map((purpose, index) => (
-        <TextField
-          key={purpose}
-          isRequired
-          label={t.address(purpose)}
-          pointer={`/addresses/${index}`}
-          value={addresses[index] ?? ''}
-          onChange={(next) => onChange({ ...request, addresses: addresses.with(index, next.trim()) })}
-        />
-      ))}
+      <AddressFields requirements={requirements} request={request} onChange={onChange} />
       {needsStoreDevice && <TextField {...bind('storeDevice')} placeholder="/dev/vdb" />}
       <Tick
         label={t.drill}
@@ -139,6 +130,7 @@ export function Wizard({ title, requirements, replacesNodeId, onDone, onClose }:
     >
       {/* The plan has no control, so it needs the focus itself to be scrolled with the keyboard. */}
       <div className="stack" tabIndex={0}>
+        {plan.network !== undefined && <p>{plan.network}</p>}
         <Remarks variant="danger" title={t.cannotStart} lines={obstacles} />
         <Remarks variant="warning" title={t.warnings} lines={warnings} />
         {obstacles.length === 0 && <Steps run={plan} />}

@@ -17,6 +17,13 @@ export const twoServers = {
       'With a small third host, failover needs no person. Install the agent there and run: directorate-agent setup',
     tieBreaker: 'I have no witness: use the router as a tie-breaker',
     address: (purpose: string): string => `Free address for ${purpose}`,
+    addressHelp: 'Leave these addresses empty if your provider routes each server’s address.',
+    siteAddress: 'New address for the sites',
+    siteAddressHelp:
+      'A floating IP, or a free address in the servers’ network. An IPv6 address may follow after a comma.',
+    mailAddress: 'New address for mail',
+    mailAddressHelp: 'A second such IPv4 address. Set its reverse DNS name first.',
+    overlay: 'Always connect the servers through the encrypted overlay network',
     storeDevice: 'Empty device for the copy of the store',
     name: 'Name of the new node',
     witnessName: 'Name of the witness',
