@@ -71,6 +71,16 @@ describe('forwarding methods', () => {
     expect(await findingOf(tunnelingCheck(host.network, host.modules), { directors: [] })).toMatch(/^pass/);
   });
 
+  it('does not mistake a router with proxy ARP for a host that has the virtual IP', async () => {
+    const other = '02:00:00:00:00:fe';
+    const network = Object.create(host.network) as typeof host.network;
+    network.routeTo = () => Promise.resolve({ device: 'eth0', via: null, source: null });
+    network.probeNeighbour = (address) => Promise.resolve(address === '10.0.0.9' ? MAC : other);
+    expect(await findingOf(virtualIpConflictCheck(network))).toMatch(/^fail/);
+    network.probeNeighbour = () => Promise.resolve(other);
+    expect(await findingOf(virtualIpConflictCheck(network))).toMatch(/^pass/);
+  });
+
   it('fails when ARP settings cannot be written, or a virtual IP is on the node', async () => {
     host.network.canWriteSetting = () => Promise.resolve(false);
     expect(await findingOf(arpSysctlsCheck(host.network, () => 'eth0'))).toMatch(/^fail: .*read-only/);

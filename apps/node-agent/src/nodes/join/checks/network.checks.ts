@@ -39,7 +39,17 @@ export function virtualIpConflictCheck(network: NetworkPort): JoinCheck {
       const { addresses } = await network.observe([]);
       const own = addresses.filter(({ device, address }) => device !== 'lo' && virtualIps.includes(address));
       const conflicts = own.map(({ address, device }) => `${address} is on this node's ${device}`);
-      const allowed = new Set(directors.flatMap(({ macs }) => macs.map((mac) => mac.toLowerCase())));
+      // With proxy ARP, the router that answers for a director also answers for its virtual IPs.
+      const proxies = await Promise.all(
+        directors
+          .flatMap((director) => director.addresses)
+          .slice(0, PROBES_AT_ONCE)
+          .map(findHolder),
+      );
+      const allowed = new Set([
+        ...directors.flatMap(({ macs }) => macs.map((mac) => mac.toLowerCase())),
+        ...proxies.filter((mac) => mac !== null),
+      ]);
       const probed = virtualIps.slice(0, MAX_PROBES);
       for (let at = 0; at < probed.length; at += PROBES_AT_ONCE) {
         const found = await Promise.all(probed.slice(at, at + PROBES_AT_ONCE).map((vip) => strangerOf(vip, allowed)));
@@ -59,10 +69,14 @@ export function virtualIpConflictCheck(network: NetworkPort): JoinCheck {
     },
   };
 
-  async function strangerOf(virtualIp: string, allowed: ReadonlySet<string>): Promise<string | null> {
-    const route = await network.routeTo(virtualIp);
+  async function findHolder(address: string): Promise<string | null> {
+    const route = await network.routeTo(address);
     if (route === null || route.via !== null || route.device === 'lo') return null;
-    const mac = await network.probeNeighbour(virtualIp, route.device);
+    return network.probeNeighbour(address, route.device);
+  }
+
+  async function strangerOf(virtualIp: string, allowed: ReadonlySet<string>): Promise<string | null> {
+    const mac = await findHolder(virtualIp);
     return mac === null || allowed.has(mac) ? null : `${virtualIp} is in use by ${mac}`;
   }
 }
