@@ -3,7 +3,7 @@ import type { EntityManager } from 'typeorm';
 import { DNS_HEALTH, DNS_PORT } from '#libs/contracts';
 import { familyOf } from '#libs/domain';
 import type { ChangeTerms } from '../changes/change.js';
-import { MachineDirectory } from '../fleet/machines/machine-directory.js';
+import { chooseMethod, MachineDirectory } from '../fleet/machines/machine-directory.js';
 import { readAddresses, readDirectAddresses } from '../load-balancing/addresses/read-addresses.js';
 import { RealServersService } from '../load-balancing/services/real-servers/real-servers.service.js';
 import { VirtualServiceRepository } from '../load-balancing/services/virtual-service.repository.js';
@@ -66,10 +66,15 @@ export class DnsBalancing {
       const wanted = await this.listNodeIds(tx, address);
       const present = await this.repository.serversOf([id], tx);
       const [model] = present;
-      const like = model === undefined ? {} : { forwardingMethod: model.forwardingMethod, tunnel: model.tunnel };
+      const copyMethod = async (nodeId: string): Promise<object> => {
+        const node = (await this.machines.list(tx)).find((one) => one.id === nodeId);
+        return model === undefined
+          ? {}
+          : { forwardingMethod: chooseMethod(node, model.forwardingMethod), tunnel: model.tunnel };
+      };
       for (const nodeId of wanted.filter((one) => !present.some((server) => server.nodeId === one)))
-        adjustments.push((actor, terms) =>
-          this.servers.creation(actor, id, { spec: { nodeId, ...like } }, terms).work(tx),
+        adjustments.push(async (actor, terms) =>
+          this.servers.creation(actor, id, { spec: { nodeId, ...(await copyMethod(nodeId)) } }, terms).work(tx),
         );
       for (const server of present.filter(({ nodeId }) => nodeId !== null && !wanted.includes(nodeId)))
         adjustments.push((actor, terms) => this.servers.removal(actor, id, server.id, ANY_REVISION, terms).work(tx));

@@ -11,7 +11,24 @@ import {
 } from '../cluster/private-network.js';
 import { readCluster } from '../cluster/read-cluster.js';
 import { MachineDirectory, type IpvsAbilities, type KnownMachine } from './machine-directory.js';
+import type { Machine } from './machine.js';
 import { MachineRepository } from './machine.repository.js';
+import { isMethodPossible, type NetworkPath } from './network-paths.js';
+
+function needsTunnel(
+  tested: readonly NetworkPath[],
+  machines: readonly Machine[],
+  modules?: readonly string[],
+): boolean {
+  const paths = tested.filter(({ directorId }) =>
+    machines.some(({ id, roles }) => id === directorId && roles.includes('director')),
+  );
+  return (
+    modules?.includes('ipip') !== false &&
+    !isMethodPossible(paths, 'direct-routing') &&
+    isMethodPossible(paths, 'tunneling')
+  );
+}
 
 @Injectable()
 export class MachineDirectoryService extends MachineDirectory {
@@ -49,6 +66,7 @@ export class MachineDirectoryService extends MachineDirectory {
           ? findPrivateAddress({ addresses }, privateIp)
           : undefined,
       overlayAddresses: addresses.map(({ address }) => address).filter((one) => isInOverlay(one, cluster.overlay)),
+      needsTunnel: cluster.overlay === null && needsTunnel(facts?.networkPaths ?? [], machines, modulesOf.get(id)),
       schedulers: reported.get(id)?.schedulers ?? null,
       tunnelModules: modulesOf.get(id) ?? null,
       ipvs: reported.get(id)?.ipvs ?? null,

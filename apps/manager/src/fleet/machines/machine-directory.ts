@@ -1,4 +1,4 @@
-import type { MachineRole } from '#libs/domain';
+import type { ForwardingMethod, MachineRole } from '#libs/domain';
 import type { EntityManager } from 'typeorm';
 
 export interface KnownMachine {
@@ -10,6 +10,8 @@ export interface KnownMachine {
   readonly privateAddress?: string | undefined;
   /** The node's addresses in the overlay network. */
   readonly overlayAddresses?: readonly string[];
+  /** Whether test packets have shown that tunnels reach the node, and that direct routing does not. */
+  readonly needsTunnel?: boolean;
   /** The protocol version that the node's agent understands. */
   readonly messages: number;
   /** The IPVS schedulers that the node's kernel supports. Null until reported. */
@@ -24,6 +26,12 @@ export interface IpvsAbilities {
   readonly tunnelTypes: readonly string[];
   readonly persistenceEngines: readonly string[];
 }
+
+/** Chooses the method of a real server for which the admin has named none. `usual` is that of its policy or its peers. */
+export const chooseMethod = (
+  node: KnownMachine | undefined,
+  usual: ForwardingMethod = 'direct-routing',
+): ForwardingMethod => (usual === 'direct-routing' && node?.needsTunnel === true ? 'tunneling' : usual);
 
 /** A read-only list of the cluster's nodes and their capabilities. */
 export abstract class MachineDirectory {

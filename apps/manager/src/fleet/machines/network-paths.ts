@@ -66,3 +66,10 @@ export function allowsMethod(path: NetworkPath, method: ForwardingMethod, all: r
   if (dropsReplies) return false;
   return method === 'tunneling' ? path.passesTunnels && path.passesForeignSources : path.passesFrames;
 }
+
+/** Whether each tested director has a network to the node that meets the condition. */
+export const holdsForEachDirector = (paths: readonly NetworkPath[], isMet: (path: NetworkPath) => boolean): boolean =>
+  paths.every(({ directorId }) => paths.some((path) => path.directorId === directorId && isMet(path)));
+
+export const isMethodPossible = (paths: readonly NetworkPath[], method: ForwardingMethod): boolean =>
+  holdsForEachDirector(paths, (path) => allowsMethod(path, method, paths));

@@ -1,6 +1,12 @@
 import { type CheckResult, OVERLAY_PORT } from '#libs/contracts';
-import { FORWARDING_METHODS, type ForwardingMethod, type MachineRole } from '#libs/domain';
-import { allowsMethod, isRoutedKind, type NetworkKind, type NetworkPath } from '../../fleet/machines/network-paths.js';
+import { FORWARDING_METHODS, type MachineRole } from '#libs/domain';
+import {
+  holdsForEachDirector,
+  isMethodPossible,
+  isRoutedKind,
+  type NetworkKind,
+  type NetworkPath,
+} from '../../fleet/machines/network-paths.js';
 
 export interface NetworkFindings {
   readonly paths: readonly NetworkPath[];
@@ -29,13 +35,6 @@ export function describePath(path: NetworkPath): string {
   return lost.length === 0 ? verdict : `${verdict} Not delivered: ${lost.join(', ')}.`;
 }
 
-/** Whether each tested director has a network to the node that meets the condition. */
-const holdsForEachDirector = (paths: readonly NetworkPath[], isMet: (path: NetworkPath) => boolean): boolean =>
-  paths.every(({ directorId }) => paths.some((path) => path.directorId === directorId && isMet(path)));
-
-const isPossible = (paths: readonly NetworkPath[], method: ForwardingMethod): boolean =>
-  holdsForEachDirector(paths, (path) => allowsMethod(path, method, paths));
-
 function adviseOnNetwork(paths: readonly NetworkPath[], roles: readonly MachineRole[], hasOverlay: boolean): string {
   if (hasOverlay)
     return holdsForEachDirector(paths, ({ passesOverlay }) => passesOverlay)
@@ -47,7 +46,7 @@ function adviseOnNetwork(paths: readonly NetworkPath[], roles: readonly MachineR
 }
 
 function adviseOnMethods(paths: readonly NetworkPath[]): string {
-  const possible = FORWARDING_METHODS.filter((method) => isPossible(paths, method));
+  const possible = FORWARDING_METHODS.filter((method) => isMethodPossible(paths, method));
   if (possible.length > 0) return `${USE_OVERLAY}, or use ${possible.join(' or ')} for this node.`;
   return `${USE_OVERLAY}, or have the provider's firewall and source check pass the packets that were not delivered.`;
 }
@@ -68,7 +67,9 @@ export function judgeByPackets(
       return check;
     if (hasOverlay)
       return { ...check, result: 'pass', measured: 'Balanced requests use the overlay network.', fix: '' };
-    return isPossible(paths, method) ? check : { ...check, result: 'warn', measured, fix: adviseOnMethods(paths) };
+    return isMethodPossible(paths, method)
+      ? check
+      : { ...check, result: 'warn', measured, fix: adviseOnMethods(paths) };
   });
   return [
     { check: 'network', title: 'Kind of network', result: fix === '' ? 'pass' : 'warn', measured, fix },

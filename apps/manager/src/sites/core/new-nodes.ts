@@ -8,12 +8,12 @@ import { VirtualServiceRepository } from '../../load-balancing/services/virtual-
 import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
+import { chooseMethod, MachineDirectory } from '../../fleet/machines/machine-directory.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { balances, servicesAt, SiteServices } from './site-services.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
-import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
 
 const INTERVAL_MS = 10_000;
 const SITE_PORTS = [80, 443];
@@ -93,6 +93,7 @@ export class NewSiteNodes extends BackgroundLoop {
     );
     const book = await readAddressBook(tx);
     const machines = await this.machines.list(tx);
+    const newNode = machines.find(({ id }) => id === nodeId);
     const canServe = (id: string, address: string): boolean =>
       machines.some((node) => node.id === id && node.addresses.some((own) => familyOf(own) === familyOf(address)));
     const addresses = places.flatMap(({ address }) => book.listPair(address)).filter((one) => canServe(nodeId, one));
@@ -113,7 +114,12 @@ export class NewSiteNodes extends BackgroundLoop {
         const spec =
           like === undefined
             ? { nodeId }
-            : { nodeId, port: like.port, forwardingMethod: like.forwardingMethod, tunnel: like.tunnel };
+            : {
+                nodeId,
+                port: like.port,
+                forwardingMethod: chooseMethod(newNode, like.forwardingMethod),
+                tunnel: like.tunnel,
+              };
         return [{ serviceId: id, name, input: { spec } }];
       });
   }

@@ -5,7 +5,7 @@ import { readAddresses } from '../../addresses/read-addresses.js';
 import { newId } from '../../../platform/common/new-id.js';
 import { Clock } from '../../../platform/config/clock.js';
 import { invalidInput } from '../../../platform/http/problems/validation.pipe.js';
-import { MachineDirectory } from '../../../fleet/machines/machine-directory.js';
+import { chooseMethod, MachineDirectory } from '../../../fleet/machines/machine-directory.js';
 import { PolicyRepository } from '../../model/policy.repository.js';
 import type { CreateRealServer, RealServerSettings } from './real-server.dto.js';
 import { RealServerEntity } from '../real-server.entity.js';
@@ -96,7 +96,8 @@ export class ServerRows {
     return inputs.flatMap(({ spec, tags }, index) => {
       const place = placed[index];
       if (place === undefined || isFault(place)) return [];
-      const settings = settingsOf(spec, undefined, usual);
+      const node = context.machines.find(({ id }) => id === place.nodeId);
+      const settings = settingsOf(spec, undefined, chooseMethod(node, usual));
       assertUnpacked({ ...place, ...settings }, service.key, context.machines, `${at(index)}/spec`);
       // On a server outside the cluster, no agent configures the virtual IP. Such a server is checked through the
       // virtual IP by default, because only that kind of check notices a missing virtual IP.
