@@ -4354,6 +4354,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/nodes/{id}/network/test": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Sends test packets between a node and the directors, and stores which kind of network connects them. */
+        post: operations["nodeNetwork.test"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/nodes/{id}/network/changes": {
         parameters: {
             query?: never;
@@ -11733,6 +11750,8 @@ export interface components {
         HaManagerMoveView: {
             from: string;
             to: string;
+            /** @description The manager's address in the overlay network, which the nodes themselves use instead. */
+            internal?: string;
             isDone: boolean;
         };
         HaRunView: {
@@ -11754,6 +11773,8 @@ export interface components {
             finishedAt: string | null;
             id: string;
             title: string;
+            /** @description In the response to a start, what the test packets have shown about the network of the second server. */
+            network?: string;
         };
         LatestHaRunView: {
             /** @description Null if no run has been started. */
@@ -11770,6 +11791,12 @@ export interface components {
             silentNodes: components["schemas"]["HaNodeView"][];
             /** @description Whether the managers are paired. No second server is needed then. */
             isPaired: boolean;
+            /** @description Whether the overlay network is on. It then provides those addresses. */
+            hasOverlay: boolean;
+            /** @description Whether the sites are at the first server's own address, and need one that can move. */
+            needsSiteAddress: boolean;
+            /** @description The same for the mail service. */
+            needsMailAddress: boolean;
             /** @description Whether a new server needs an empty device for its copy of the store. */
             needsStoreDevice: boolean;
         };
@@ -11779,7 +11806,7 @@ export interface components {
             /** @description Lets a router decide between the two servers, in place of a witness. */
             tieBreaker?: components["schemas"]["TieBreakerSpec"];
             /**
-             * @description Free addresses in a network of both servers, in the order of `addressesNeeded`.
+             * @description Free addresses in a network of both servers, in the order of `addressesNeeded`. The overlay needs none.
              * @example [
              *       "10.0.0.5",
              *       "10.0.0.6",
@@ -11787,6 +11814,13 @@ export interface components {
              *     ]
              */
             addresses?: string[];
+            /**
+             * @description The virtual IPs to which the sites move from the first server's own address: one for each address family.
+             * @example [
+             *       "198.51.100.7"
+             *     ]
+             */
+            siteAddresses?: string[];
             /** @description Sets the outage tolerance before the first pair is created. */
             outageToleranceSeconds?: number;
             /** @description Sets the interval between the directors' VRRP adverts. */
@@ -11801,6 +11835,10 @@ export interface components {
             witnessName?: string;
             /** @description The dead server or witness that the new host replaces. */
             replacesNodeId?: string;
+            /** @description The IPv4 address to which the mail service moves from the first server's own address. */
+            mailAddress?: string;
+            /** @description Whether to turn the overlay network on. By default, it is turned on in a routed network, unless `addresses` are given. */
+            overlay?: boolean;
             /** @description An empty device on the new server. Only for a store that is on a device. */
             storeDevice?: string;
             /** @description If true, the run starts although the test of a new host has warnings. */
@@ -13032,6 +13070,15 @@ export interface components {
             /** Format: date-time */
             rollbackAt: string;
         };
+        /** @enum {string} */
+        NetworkKind: "drops-foreign-sources" | "routed" | "unknown" | "shared-segment";
+        NetworkPathView: {
+            kind: components["schemas"]["NetworkKind"];
+            address: string;
+            directorAddress: string;
+            /** @description The verdict, and the packets that were not delivered. */
+            description: string;
+        };
         InterfaceAddressView: {
             prefixLength: number;
             device: string;
@@ -13042,6 +13089,8 @@ export interface components {
             confirmed: components["schemas"]["NetworkSettings"];
             /** @description The settings that are in effect until they are confirmed or rolled back. */
             pending: components["schemas"]["PendingNetworkView"] | null;
+            /** @description The result of the last network test. Empty if the node was never tested. */
+            paths: components["schemas"]["NetworkPathView"][];
             /** @description The node's own addresses in its last report, without those that move between nodes. */
             addresses: components["schemas"]["InterfaceAddressView"][];
             /** @description Why the network cannot be changed now. Null if it can. */
@@ -43645,6 +43694,48 @@ export interface operations {
             403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "nodeNetwork.test": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NodeNetworkView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];
