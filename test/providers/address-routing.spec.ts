@@ -109,6 +109,21 @@ describe.each([
     expect(rig.model.holderOf(IP)).toBe('a');
   });
 
+  it('leaves the address with the side of a partition that can serve', async () => {
+    const { a, b, model } = await start();
+    a.hold(IP);
+    await pass(5 * MINUTE);
+    b.hold(IP);
+    [a.side, b.side] = ['claiming', 'isolated'];
+    await pass(20 * MINUTE);
+    expect(model.moves.map(({ to }) => to)).toEqual(['a', 'b', 'a']);
+    for (let round = 0; round < 3; round += 1) {
+      await model.route(IP, 'b');
+      await pass(checkMs + delayMs + SECOND);
+      expect(model.holderOf(IP)).toBe('a');
+    }
+  });
+
   it('lets a network follow only its first address', async () => {
     const { a, b, model } = await start([NETWORK]);
     a.hold('2001:db8:5::1');

@@ -48,6 +48,7 @@ export function createRecords(): CallRecords {
 class RigNode {
   routing: AddressRouting;
   hearsOtherDirector = false;
+  side: 'neutral' | 'isolated' | 'claiming' = 'neutral';
   private held = new Set<string>();
   private readonly records = createRecords();
 
@@ -81,6 +82,7 @@ class RigNode {
       listProviders: () => [this.provider],
       listHeld: () => this.held,
       hearsOtherDirector: () => this.hearsOtherDirector,
+      findSide: () => this.side,
       createClient: (provider) => {
         const node = provider.nodes.find(({ id }) => id === this.name);
         if (node === undefined) throw new Error(`${this.name} is not listed`);

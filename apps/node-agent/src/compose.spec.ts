@@ -13,6 +13,7 @@ import { DnsPart } from './dns/dns.part.js';
 import { Director } from './load-balancing/director/director.js';
 import { FailoverWatch } from './load-balancing/failover/failover-watch.js';
 import { FailoverPart } from './load-balancing/failover/failover.part.js';
+import { AddressRouting } from './load-balancing/providers/address-routing.js';
 import { StatisticsCollector } from './load-balancing/statistics/statistics-collector.js';
 import { Reconciler } from './machine-state/reconciler.js';
 import { MailPart } from './mail/mail.part.js';
@@ -62,6 +63,7 @@ const listGroups = (): string[] => groups.map((calls) => calls.toSorted().join('
 
 beforeEach(async () => {
   groups = [];
+  record(AddressRouting, 'awaitDeparture');
   record(AddressWatch, 'start', 'stop');
   record(ArbiterPart, 'passLead');
   record(CommandExecutor, 'recover', 'idle');
@@ -200,6 +202,7 @@ it('drains the node and hands its work over before it stops any server for a shu
     'WriterRolesPart.handOver',
     'MountWatch.waitForFailovers',
     'WriterRolesPart.handOver',
+    'AddressRouting.awaitDeparture',
     'Reconciler.stop',
     'SitesPart.stopServers SmsPart.stopGateway WriterRolesPart.stop',
     'StoreDriver.disconnect',

@@ -105,6 +105,7 @@ export function loadBalancingFeature(
     exports: {
       ipvsTable: () => director.table.view().table,
       electedAddresses: () => failover.watch.listHeld(),
+      findSide: (address: string) => failover.watch.findSide(address),
       hearsOtherDirector: () => failover.watch.hearsOtherDirector(),
     },
   } satisfies Feature;

@@ -12,7 +12,7 @@ import type { CatchUp } from './connections/catch-up.js';
 import type { ConnectionTable } from './connections/connection-table.js';
 import type { PeerChannel } from './connections/peer-channel.js';
 import type { FailoverPart } from './failover.part.js';
-import type { PartitionCheck } from './partition-check.js';
+import type { PartitionCheck, PartitionState } from './partition-check.js';
 import type { ReceiveCheck } from './receive-check.js';
 import type { RouterCheck } from './router-check.js';
 import { RETURNING, type LifeSigns } from './life-signs.js';
@@ -143,6 +143,11 @@ export class FailoverWatch {
   listHeld(): string[] {
     const section = this.section();
     return section === undefined ? [] : this.options.part.carried(section).map(({ address }) => address);
+  }
+
+  findSide(address: string): PartitionState {
+    const side = this.options.partitionCheck.state();
+    return side !== 'neutral' && this.isShared(address) ? side : 'neutral';
   }
 
   /** Only a director that holds virtual IPs sends adverts. */

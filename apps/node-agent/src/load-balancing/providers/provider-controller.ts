@@ -2,6 +2,7 @@ import type { AddressProvider, ObservedRouting } from '#libs/contracts';
 import { formatNetwork } from '#libs/domain';
 import type { Clock } from '../../shared/clock.js';
 import { oneLine } from '../../shared/one-line.js';
+import type { PartitionState } from '../failover/partition-check.js';
 import type { ProviderClient } from './clients/provider-client.js';
 import { Retries } from './retries.js';
 import { Route } from './route.js';
@@ -13,6 +14,8 @@ export interface ProviderControllerOptions {
   readonly createClient: (provider: AddressProvider) => ProviderClient;
   /** Returns the addresses that this node holds at this moment, in canonical form. */
   readonly listHeld: () => ReadonlySet<string>;
+  /** This director's side of a partition, or `neutral` if the address is not shared by VRRP. */
+  readonly findSide: (address: string) => PartitionState;
   readonly clock: Clock;
 }
 
@@ -60,6 +63,8 @@ export class ProviderController {
     // An address that always fails must not get every call that the budget allows.
     for (const route of this.routes.toSorted((one, other) => one.failedMoves - other.failedMoves)) {
       if (route.updateHolding(held) && route.destination !== null) this.watchClosely();
+      const [followed] = route.network.usedAddresses;
+      if (followed !== undefined && route.updateSide(this.options.findSide(followed))) this.watchClosely();
       // Moves can work while readings fail, because they have their own rate limit.
       if (route.phase === 'checking' && this.reads.isFailing) route.enter('misrouted');
       if (route.isMoveDue()) void this.move(route);

@@ -3,7 +3,7 @@ import { canonicalAddress } from '#libs/domain';
 import type { FeatureContext } from '../../context.js';
 import type { Feature } from '../../feature.js';
 import { RecordFile } from '../../shared/record-file.js';
-import { AddressRouting } from './address-routing.js';
+import { AddressRouting, type AddressRoutingOptions } from './address-routing.js';
 import { ApiEndpoint } from './clients/api-endpoint.js';
 import { type CallRecords, callTimes } from './clients/call-budget.js';
 import { HetznerCloud } from './clients/hetzner-cloud.js';
@@ -13,18 +13,17 @@ import { ProviderProgram } from './clients/provider-program.js';
 
 const FILE = 'provider-calls.json';
 
-interface ProviderDependencies {
+interface ProviderDependencies extends Pick<AddressRoutingOptions, 'hearsOtherDirector' | 'findSide'> {
   /** The addresses of the writer roles whose gate is open, and of a mail service that this node runs alone. */
   readonly roleAddresses: () => readonly string[];
   /** The virtual IPs that VRRP has given to this director. */
   readonly electedAddresses: () => readonly string[];
-  readonly hearsOtherDirector: () => boolean;
 }
 
 /** Has hosting providers route addresses to this node while it holds them. */
 export function providersFeature(
   context: FeatureContext,
-  { roleAddresses, electedAddresses, hearsOtherDirector }: ProviderDependencies,
+  { roleAddresses, electedAddresses, hearsOtherDirector, findSide }: ProviderDependencies,
 ) {
   const { directory, document, clock, log } = context;
   const records = new RecordFile(directory, FILE, callTimes);
@@ -36,6 +35,7 @@ export function providersFeature(
       new Set([...listAssigned(context), ...electedAddresses(), ...roleAddresses()].map(canonicalAddress)),
     createClient: (provider) => createClient(provider, context, records, stopping.signal),
     hearsOtherDirector,
+    findSide,
     clock,
     log,
     onChange: context.wakeReporter,

@@ -1,6 +1,7 @@
 import type { AddressProvider, ObservedRouting, RoutingFault } from '#libs/contracts';
 import { formatNetwork } from '#libs/domain';
 import type { Clock } from '../../shared/clock.js';
+import type { PartitionState } from '../failover/partition-check.js';
 import { type Destination, type Pace, ProviderError } from './clients/provider-client.js';
 import { Retries } from './retries.js';
 
@@ -31,6 +32,7 @@ export class Route {
   private strandedAddress: string | undefined;
   private corrections: { readonly atMs: number; readonly from: string }[] = [];
   private dampedUntilMs = 0;
+  private side: PartitionState = 'neutral';
   private readonly moves: Retries;
 
   constructor(
@@ -82,7 +84,21 @@ export class Route {
   }
 
   isMoveDue(): boolean {
-    return this.phase === 'misrouted' && this.moves.isDue() && this.clock.monotonicMs() >= this.dampedUntilMs;
+    return this.phase === 'misrouted' && this.moves.isDue() && !this.isYielding();
+  }
+
+  /** Follows this director's side of a partition. Returns whether the side has changed. */
+  updateSide(side: PartitionState): boolean {
+    const former = this.side;
+    this.side = side;
+    return side !== former;
+  }
+
+  /** Whether the network is left with the server that took it. In a partition, the side that can serve must win. */
+  private isYielding(): boolean {
+    if (this.phase !== 'misrouted' || this.side === 'claiming') return false;
+    const wasTakenAway = this.confirmedAt !== null;
+    return wasTakenAway && (this.side === 'isolated' || this.clock.monotonicMs() < this.dampedUntilMs);
   }
 
   enter(phase: Phase): void {
@@ -155,7 +171,7 @@ export class Route {
       const message = `This node holds ${this.strandedAddress}, but ${name} moves as a whole and follows ${this.network.usedAddresses[0] ?? ''}. Keep both on one node, or use another network.`;
       return { code: 'split', message };
     }
-    if (nowMs < this.dampedUntilMs) {
+    if (this.isYielding()) {
       const message = `${name} keeps being moved to ${this.destination?.name ?? 'no server'}, so this node waits before it takes it back. Check that the directors reach each other, and that no other program moves it.`;
       return { code: 'contested', message };
     }
