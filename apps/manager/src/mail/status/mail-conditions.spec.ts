@@ -32,3 +32,12 @@ it.each([
   await watch.work();
   expect(alarms.raise).toHaveBeenCalledTimes(count);
 });
+
+it.each([
+  [null, 'down'],
+  ['2026-01-01T00:00:00.000Z', 'up'],
+])("with the provider's confirmation %s, is %s", (confirmedAt, state) => {
+  const routing = [{ address: '10.0.0.8', prefixLength: 32, confirmedAt, fault: null }];
+  const holder = node('first', { mailServer: { state: 'serving', isSingle: true }, routing });
+  expect(judgeMailService(service, [holder], NO_PLACEMENT).state).toBe(state);
+});

@@ -7,6 +7,7 @@ import { type MailServiceEntity, readMailService } from '../model/mail-service.e
 import { findSilentHolder, type ReportingNode, Reports, supportsSection } from '../../fleet/node-reports/reports.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
+import { describeRoutingFault, describeRoutingWait } from '../../fleet/node-reports/routing.js';
 
 export interface MailCondition extends ServerCondition {
   readonly service: MailServiceEntity;
@@ -67,7 +68,9 @@ export function judgeMailService(
   const troubles = nodes.flatMap(
     (node) => (node === holder ? node.report?.mailServer?.detail : describeTrouble(node, service, wait)) || [],
   );
+  const unrouted = describeRoutingWait(holder?.report, [service.spec]);
   const common = { service, nodes, holder, queuedCount: holder?.report?.mailServer?.queuedCount ?? null };
+  if (unrouted !== null) return { ...common, state: 'down', reason: unrouted };
   if (holder !== null)
     return { ...common, state: troubles.length === 0 ? 'up' : 'degraded', reason: troubles.join(' ') };
   if (nodes.length === 0) return { ...common, state: 'down', reason: 'No node has the role mail.' };
@@ -88,8 +91,9 @@ function describeTrouble(node: ReportingNode, { id, spec }: MailServiceEntity, w
   const { state, detail } = report.mailServer ?? { state: 'starting', detail: 'It has no mail configuration yet.' };
   if (state === 'failed' || state === 'starting') return `${name}: ${detail}`;
   const role = report.writerRoles?.find((one) => one.id === id);
-  if (role !== undefined) return role.trouble === null ? null : `${name}: ${role.trouble}`;
-  if (networkOf(spec.address, report.addresses) === undefined)
+  const trouble = role?.trouble ?? describeRoutingFault(report, [spec]);
+  if (role !== undefined) return trouble === null ? null : `${name}: ${trouble}`;
+  if (networkOf(spec.address, report.addresses) === undefined && report.routing === undefined)
     return `${name} has no address in the network of ${spec.address}. Add one, or change the address of the service.`;
   return `${name} ${wait ?? 'is not a candidate yet.'}`;
 }
