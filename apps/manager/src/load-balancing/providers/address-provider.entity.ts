@@ -3,7 +3,7 @@ import { familyOf, hostPrefixLength, splitPrefix } from '#libs/domain';
 import type { KindOf, SpecOf } from '#libs/kinds';
 import { SpecEntity } from '../../changes/kinds/spec.entity.js';
 import type { NetworkAddress, ViewedProvider } from '../../fleet/machine-documents/cluster-view.js';
-import { readEntities } from '../../platform/database/prepared.js';
+import { preparedRows } from '../../platform/database/prepared.js';
 
 export type AddressProviderSpec = Pick<
   SpecOf<KindOf<'address-provider'>>,
@@ -26,8 +26,12 @@ export function toNetwork(text: string): NetworkAddress {
   return { address, prefixLength };
 }
 
+/** Uses plain SQL, because a recovery calls it on a connection without entities. */
 export async function readAddressProviders(tx: EntityManager): Promise<ViewedProvider[]> {
-  const rows = await readEntities(tx, AddressProviderEntity, 'ORDER BY id');
+  const rows = await preparedRows<Pick<AddressProviderEntity, 'id' | 'name' | 'spec'>>(
+    tx,
+    'SELECT id, name, spec FROM address_provider ORDER BY id',
+  );
   return rows.map(({ id, name, spec: { addresses, endpoint, ...access } }) => ({
     id,
     name,

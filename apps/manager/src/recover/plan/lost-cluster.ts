@@ -2,6 +2,8 @@ import type { EntityManager } from 'typeorm';
 import type { MachineRole } from '#libs/domain';
 import type { MachineAddress } from '../../fleet/machines/machine.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
+import { findProvider } from '../../fleet/machine-documents/routed-addresses.js';
+import { readAddressProviders } from '../../load-balancing/providers/address-provider.entity.js';
 
 interface LostNode {
   readonly id: string;
@@ -14,6 +16,8 @@ interface LostNode {
 export interface ServiceAddress {
   readonly address: string;
   readonly use: 'virtual IP' | 'mail address';
+  /** Whether an address provider can route it to a host in any network. */
+  readonly isRouted?: boolean;
 }
 
 export interface ZoneRecord {
@@ -72,10 +76,13 @@ export async function readLostCluster(tx: EntityManager): Promise<LostCluster> {
     ...cluster,
     nodes: await rowsOf(tx, 'SELECT id, name, addresses, agent_port AS "agentPort" FROM machine ORDER BY name'),
     roles: await listNames<MachineRole>(`(${ROLES}) roles`),
-    addresses: await rowsOf(
+    addresses: await markRouted(
       tx,
-      `SELECT address, 'virtual IP' AS use FROM address WHERE purpose = 'virtual-ip'
+      await rowsOf(
+        tx,
+        `SELECT address, 'virtual IP' AS use FROM address WHERE purpose = 'virtual-ip'
        UNION SELECT spec->>'address', 'mail address' FROM mail_service ORDER BY use DESC, address`,
+      ),
     ),
     zones: await rowsOf(tx, `SELECT id, name, spec->'records' AS records FROM site_object WHERE kind = 'dns-zone'`),
     counts: {
@@ -90,4 +97,9 @@ export async function readLostCluster(tx: EntityManager): Promise<LostCluster> {
     smsPairs: await listNames('sms_pair'),
     redundancyGroups: await listNames('redundancy_group'),
   };
+}
+
+async function markRouted(tx: EntityManager, services: readonly ServiceAddress[]): Promise<ServiceAddress[]> {
+  const addressProviders = await readAddressProviders(tx);
+  return services.map((one) => (findProvider(one.address, { addressProviders }) ? { ...one, isRouted: true } : one));
 }

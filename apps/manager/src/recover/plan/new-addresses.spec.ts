@@ -17,6 +17,13 @@ async function decide(host: string, flag: string): Promise<Record<string, string
 }
 
 describe(decideAddresses.name, () => {
+  it('keeps a mail address that a provider routes, but only on request', async () => {
+    const lost = { addresses: [{ address: '192.0.2.25', use: 'mail address', isRouted: true }], zones: [] } as const;
+    const own = [{ address: '10.0.0.2', prefixLength: 32 }];
+    await expect(decideAddresses(lost, new Map(), own, null)).rejects.toThrow('needs a free address');
+    expect(await decideAddresses(lost, new Map([['192.0.2.25', '192.0.2.25']]), own, null)).toEqual(new Map());
+  });
+
   it.each([
     ['keeps the addresses in the same network', '192.0.2.2', '', {}],
     [

@@ -63,6 +63,7 @@ function findFault(service: ServiceAddress, address: string, own: readonly Machi
   const network = networkOf(address, own);
   const isReserved = network !== undefined && reservedPlaceOf(address, network.prefixLength) !== null;
   if (isReserved || unusableBecause(address) !== null) return 'is a reserved address';
+  if (service.isRouted === true && address === service.address) return null;
   return network === undefined && service.use === 'mail address' ? 'is not in a network of this host' : null;
 }
 
