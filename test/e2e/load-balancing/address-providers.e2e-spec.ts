@@ -56,7 +56,7 @@ it('exports and applies providers without their secrets', async () => {
   const exported = await cli('export');
   expect(exported).not.toContain(SECRET);
   await writeFile(file, exported.replace('203.0.113.9', '203.0.113.10'));
-  await cli(`apply -f ${file}`);
+  await cli(`apply -f ${file} --yes`);
   const { items } = (await cluster.admin.get('/address-providers?q=robot')).body as {
     items: Schemas['AddressProviderView'][];
   };

@@ -19,7 +19,10 @@ export function describeRoutingWait(holder: Report, addresses: Addresses): strin
 
 /** Says why a node could not have these addresses routed to it. Null if it could, or if none is routed. */
 export function describeRoutingFault(candidate: Report, addresses: Addresses): string | null {
-  const open = findRouting(candidate, addresses).find(({ fault, checkedAt }) => fault !== null || checkedAt === null);
+  // A move to this node is what repairs a split network.
+  const open = findRouting(candidate, addresses).find(
+    ({ fault, checkedAt }) => (fault !== null && fault.code !== 'split') || checkedAt === null,
+  );
   if (open === undefined) return null;
   return open.fault?.message ?? `The provider of ${open.address} has not been checked yet.`;
 }

@@ -64,7 +64,8 @@ export class AddressProviders extends KindObjects<AddressProviderEntity, Partial
   ): Promise<AddressProviderSpec> {
     const merged = await super.completeSpec(tx, written, present, row);
     const spec = { ...normalizeAccess(merged), addresses: normalizeAddresses(merged) };
-    await this.assertFitsCluster(tx, row.id, spec);
+    const added = spec.addresses.filter((one) => present?.spec.addresses.includes(one) !== true);
+    await this.assertFitsCluster(tx, row.id, { ...spec, addresses: added });
     if (present === null) return spec;
     await this.assertRolesKeepAddresses(tx, present.spec.addresses, spec.addresses);
     // Otherwise, whoever may change the provider could have the stored secret sent to a server of their own.
