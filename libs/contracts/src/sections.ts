@@ -61,7 +61,7 @@ export const documentSections = z.object({
   recoveries: z.array(recoveryOrder).max(128).optional(),
   /** The sites that this node serves. */
   sites: sitesSection.optional(),
-  /** The public addresses that this node tells FTPS clients, and that its sites reach without the router. */
+  /** The public addresses that this node sends to FTPS clients, and that its sites reach without the router. */
   nat: natSection.optional(),
   /** The proxies in front of the sites. */
   trustedProxies: z.array(servedProxy).max(TRUSTED_PROXIES_MAX).optional(),

@@ -15,6 +15,9 @@ const COLUMNS: readonly Column<Schemas['AddressView']>[] = [
   { heading: 'STATE', cell: ({ status }) => status.state },
   { heading: 'SERVICES', cell: ({ status }) => status.virtualServices.map(({ name }) => name) },
   { heading: 'DESCRIPTION', cell: ({ spec }) => spec.description },
+];
+/** Shown only in clusters that use these settings. */
+const PUBLICATION_COLUMNS: typeof COLUMNS = [
   { heading: 'PUBLIC', cell: ({ spec }) => spec.publicAddress ?? '' },
   { heading: 'PAIRED WITH', cell: ({ spec }) => spec.pairedWith ?? '' },
 ];
@@ -35,7 +38,9 @@ export function addAddresses(program: Command, sessionOf: SessionOf): void {
     .description('list the addresses and the services that use them')
     .action(async (options: ListOptions, command: Command) => {
       const session = sessionOf(command);
-      session.printer.list(await listAll(pageOf(session), options), COLUMNS);
+      const list = await listAll(pageOf(session), options);
+      const hasPublication = list.items.some(({ spec }) => typeof (spec.publicAddress ?? spec.pairedWith) === 'string');
+      session.printer.list(list, hasPublication ? [...COLUMNS, ...PUBLICATION_COLUMNS] : COLUMNS);
     });
 
   noun

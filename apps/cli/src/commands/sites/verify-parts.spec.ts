@@ -4,7 +4,10 @@ import type { Session } from '../../session.js';
 import { verifyParts } from './verify-parts.js';
 
 /** Returns the notes and the error of a run against a manager that answers like this. */
-async function verify(lists: Record<string, object[]>, { status = 200, https = 'off' } = {}): Promise<string[]> {
+async function verify(
+  lists: Record<string, object[]>,
+  { status = 200, https = 'off', ofSite = {} } = {},
+): Promise<string[]> {
   const notes: string[] = [];
   const GET = (path: string) => {
     const data = { items: lists[path.slice('/api/v1/'.length)] ?? [], page: { next: null } };
@@ -15,7 +18,8 @@ async function verify(lists: Record<string, object[]>, { status = 200, https = '
   const session = { api: { GET, POST }, printer: { note: (text: string) => notes.push(text) } } as unknown as Session;
   const site = {
     id: 'shop',
-    status: { certificate: null, automaticHttps: { state: https, reason: 'The CA is down.' } },
+    spec: { virtualIp: '127.0.0.1' },
+    status: { ...ofSite, certificate: null, automaticHttps: { state: https, reason: 'The CA is down.' } },
   };
   await verifyParts(session, site as never, 'shop.example').catch((error: unknown) => notes.push(messageOf(error)));
   return notes;
@@ -31,6 +35,11 @@ const failedJob = (name: string, enabled: boolean) => ({
 describe('sites verify', () => {
   it.each([200, 404])('says nothing about parts that the site lacks, if the manager answers %i', async (status) => {
     expect(await verify({}, { status })).toEqual([]);
+  });
+
+  it('fails if one address of a pair is not served', async () => {
+    const ofSite = { state: 'degraded', reason: 'Not served at ::1.', addresses: ['127.0.0.1', '::1'] };
+    expect(await verify({}, { ofSite })).toEqual([ofSite.reason, 'These parts of the site do not work: addresses.']);
   });
 
   it('fails with the reason of the account that is not served', async () => {

@@ -22,6 +22,7 @@ const REASONS = {
   'monitoring/notification/courier.ts': 'refuses',
   'monitoring/webhooks/delivery-attempt.ts': 'refuses',
   'nodes/following/endpoint-calls.ts': 'pauses',
+  'nodes/joining/join-client.ts': 'calls only a host whose join key an admin has entered',
   'redundancy/arbiter/arbiter-access.ts': 'calls only members, and a recovery removes the original ones',
   'sites/proofs/site-proofs.service.ts': 'refuses',
   'sites/proxies/list-downloads.ts': 'only reads published lists',
