@@ -23,6 +23,8 @@ import { mailNodes } from '../mail/single-mail-node.js';
 import { servingStore } from '../storage/replica/serving-suite.js';
 import { balancing } from '../suites/balancing-suite.js';
 import type { Suite } from '../support/scenario.js';
+import { firewallBalancing } from '../nodes/firewall/firewall-balancing.js';
+import { firewallMembers } from '../nodes/firewall/firewall-members.js';
 
 export const SUITES: readonly Suite<unknown>[] = [
   balancing,
@@ -31,6 +33,8 @@ export const SUITES: readonly Suite<unknown>[] = [
   addressProviders,
   twoNetworks,
   overlayNetwork,
+  firewallMembers,
+  firewallBalancing,
   demonstrations,
   redundancyGroups,
   fiveVoters,
