@@ -1,13 +1,23 @@
-import { MEMBERS, type ServiceHealth, type TrafficRule, transportOf } from '#libs/contracts';
-import { PROTOCOLS } from '#libs/domain';
+import { type DocumentSections, MEMBERS, type ServiceHealth, type TrafficRule, transportOf } from '#libs/contracts';
+import { type ForwardingMethod, groupBy, PROTOCOLS, type Tunnel } from '#libs/domain';
 import { familyOfKey } from '#libs/ipvs';
 import { directorsOf } from '../../fleet/machine-documents/active-director.js';
 import type { ClusterView, ViewedVirtualService } from '../../fleet/machine-documents/cluster-view.js';
-import { Preparations, type Target, virtualIpsOf } from '../../fleet/machine-documents/real-server-preparations.js';
+import { virtualIpsOf } from '../../fleet/machine-documents/real-server-preparations.js';
 import { forAnyone, forMembers } from './node-rules.js';
 import { ALL_PORTS, mergeTraffic } from './own-rules.js';
 
-type Restriction = (service: ViewedVirtualService, entrance: TrafficRule) => TrafficRule;
+/** A real or sorry server on one node. */
+interface Target {
+  readonly nodeId: string;
+  readonly address: string;
+  readonly port: number;
+  readonly method: ForwardingMethod;
+  readonly tunnel: Tunnel | null;
+  readonly health: ServiceHealth;
+}
+type Holders = ReadonlyMap<string, readonly { readonly nodeId: string }[]>;
+type Restriction = (targets: readonly Target[], entrance: TrafficRule) => TrafficRule;
 
 const FTP_PORT = 21;
 const UNPRIVILEGED_PORTS = { ...ALL_PORTS, from: 1024 };
@@ -15,26 +25,44 @@ const UNPRIVILEGED_PORTS = { ...ALL_PORTS, from: 1024 };
 /** Lists, by node id, the rules of each director that may hold a service, and of each of its real and sorry servers. */
 export function listBalancingRules(view: ClusterView, restrict: Restriction): ReadonlyMap<string, TrafficRule[]> {
   const rules = new Map(view.machines.map(({ id }) => [id, [] as TrafficRule[]]));
-  const preparations = new Preparations(view);
+  const holders = mapHolders(view);
   for (const service of view.virtualServices.filter(({ isEnabled }) => isEnabled)) {
-    const entrances = listEntrances(service, view).map((entrance) => restrict(service, entrance));
+    const targets = listTargets(service, holders);
+    const entrances = listEntrances(service, view).map((entrance) => restrict(targets, entrance));
     if (findOwnMark(service) === null)
       for (const { id } of directorsOf(service, view)) rules.get(id)?.push(...entrances);
-    const servers = [
-      ...service.realServers.map((one) => ({ target: preparations.ofServer(one), health: service.health })),
-      ...service.pool.sorryServers.map((one) => ({ target: preparations.ofSorryServer(one), health: one.health })),
-    ];
-    for (const { target, health } of servers) {
-      if (target === null) continue;
-      rules
-        .get(target.machine.id)
-        ?.push(
-          ...listForwarded(service, entrances, target),
-          ...listChecks(health ?? service.health, entrances, target),
-        );
-    }
+    for (const target of targets)
+      rules.get(target.nodeId)?.push(...listForwarded(service, entrances, target), ...listChecks(entrances, target));
   }
   return rules;
+}
+
+/** Maps each address to the nodes that have it, or may get it with a writer role. */
+function mapHolders(view: ClusterView): Holders {
+  const held = view.machines.flatMap(({ id: nodeId, addresses }) => {
+    const { writerRoles }: DocumentSections = view.sections?.get(nodeId) ?? {};
+    const roles =
+      writerRoles?.roles.filter(({ candidates }) => candidates.some((one) => one.machineId === nodeId)) ?? [];
+    return [...addresses, ...roles.flatMap((role) => role.addresses)].map(({ address }) => ({ address, nodeId }));
+  });
+  return groupBy(held, ({ address }) => address);
+}
+
+function listTargets({ realServers, pool, health }: ViewedVirtualService, holders: Holders): Target[] {
+  const servers = [
+    ...realServers.map((one) => ({ ...one, method: one.config.forwardingMethod, tunnel: one.config.tunnel, health })),
+    ...pool.sorryServers.map((one) => ({
+      ...one,
+      nodeId: null,
+      method: one.forwardingMethod,
+      tunnel: null,
+      health: one.health ?? health,
+    })),
+  ];
+  return servers.flatMap(({ nodeId, ...server }) => {
+    const nodes = holders.get(server.address) ?? (nodeId === null ? [] : [{ nodeId }]);
+    return nodes.map((node) => ({ ...server, nodeId: node.nodeId }));
+  });
 }
 
 /** Returns the mark of a service whose packets the admin marks, so that its ports are unknown. */
@@ -74,9 +102,9 @@ function listForwarded({ key }: ViewedVirtualService, entrances: TrafficRule[], 
   return [...entrances, forMembers('Tunnel', [], tunnel?.type === 'gre' ? 'gre' : plain)];
 }
 
-function listChecks({ checks }: ServiceHealth, entrances: readonly TrafficRule[], { port }: Target): TrafficRule[] {
+function listChecks(entrances: readonly TrafficRule[], { port, health }: Target): TrafficRule[] {
   const served = entrances.map((rule) => forAnyone('Health checks', port === 0 ? rule.ports : [port], rule.protocol));
-  const probed = checks.map((check) =>
+  const probed = health.checks.map((check) =>
     forAnyone(
       'Health checks',
       check.port === null ? served.flatMap(({ ports }) => ports) : [check.port],

@@ -27,6 +27,7 @@ export function derivePlans(view: ClusterView, sources: PlanSources): Map<string
   const sectionsOf = ({ id }: ViewedMachine): DocumentSections => view.sections?.get(id) ?? {};
   const members = sortUnique([
     ...view.machines.flatMap(({ addresses }) => addresses.map(({ address }) => address)),
+    ...(view.nodeAddresses ?? []).map(({ address }) => address),
     // A node uses its overlay addresses before it has reported them.
     ...(view.overlay ? [`${view.overlay.ipv4}/24`, `${view.overlay.ipv6}/64`] : []),
     ...sources.otherAddresses,
@@ -35,11 +36,9 @@ export function derivePlans(view: ClusterView, sources: PlanSources): Map<string
   const writerRoles = view.machines.flatMap((machine) => sectionsOf(machine).writerRoles?.roles ?? []);
   const moving = [...view.virtualIps, view.quorumIp, ...writerRoles.flatMap(({ addresses }) => addresses)];
   const movingAddresses = sortUnique(moving.flatMap((one) => one?.address ?? []));
-  const balancing = listBalancingRules(view, ({ realServers }, entrance) => {
+  const balancing = listBalancingRules(view, (targets, entrance) => {
     // A virtual service in front of the panel must not get around the panel's restriction.
-    const leadsToPanel = realServers.some(
-      ({ nodeId, port }) => managerIds.has(nodeId ?? '') && port === managerPorts.apiPort,
-    );
+    const leadsToPanel = targets.some(({ nodeId, port }) => managerIds.has(nodeId) && port === managerPorts.apiPort);
     return leadsToPanel && settings.panelSources.length > 0
       ? { ...entrance, sources: [MEMBERS, ...settings.panelSources] }
       : entrance;

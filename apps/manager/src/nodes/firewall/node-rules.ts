@@ -9,6 +9,7 @@ import {
   MEMBERS,
   OVERLAY_PORT,
   PAIR_DATABASE_PORT,
+  PROXY_PROTOCOL_PORTS,
   SFTP_PORT,
   SMS_PEER_PORT,
   SMS_PORTS,
@@ -87,9 +88,13 @@ function* listDirectorRules({ sections: { failover }, syncDaemons }: NodeWork): 
   if (syncPorts.length > 0) yield { ...forMembers('Connection sync', syncPorts, 'udp'), sources };
 }
 
-function* listPublicRules({ sites, challenges, uploads, dns, mail, sms }: DocumentSections): Generator<TrafficRule> {
+function* listPublicRules(sections: DocumentSections): Generator<TrafficRule> {
+  const { sites, challenges, trustedProxies = [], uploads, dns, mail, sms } = sections;
   if (sites) yield forAnyone('Sites', [80, 443]);
   else if (challenges || mail) yield forAnyone('ACME challenges', [80]);
+  const proxies = trustedProxies.flatMap(({ headers, networks }) => (headers === null ? networks : []));
+  if (proxies.length > 0)
+    yield { ...forAnyone('PROXY protocol', Object.values(PROXY_PROTOCOL_PORTS)), sources: proxies };
   if (uploads) yield forAnyone('SFTP', [SFTP_PORT]);
   if (uploads?.ftps) yield forAnyone('FTPS', [FTPS_PORT, FTPS_PASSIVE_PORTS]);
   if (dns) yield* [forAnyone('DNS', [DNS_PORT]), forAnyone('DNS', [DNS_PORT], 'udp')];
