@@ -11,3 +11,4 @@ export * from './byte-size.js';
 export * from './decode-text.js';
 export * from './group-by.js';
 export * from './join-names.js';
+export { KERNEL_PACKAGE } from './kernel-package.js';

@@ -283,7 +283,11 @@ describe('a node that becomes a director', () => {
   it('comes with advice, unless its kernel has IPVS', async () => {
     expect(await hint()).toContain('node-1 has not reported whether its kernel has IPVS');
     nodeReport = { hasIpvs: false };
-    await eventually('the advice', 10_000, async () => (await hint())?.includes('linux-image-amd64') === true);
+    await eventually(
+      'the advice',
+      10_000,
+      async () => (await hint())?.includes('linux-image-$(dpkg --print-architecture)') === true,
+    );
     nodeReport = { hasIpvs: true };
     await eventually('no advice', 10_000, async () => (await hint()) === undefined);
   });

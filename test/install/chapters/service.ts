@@ -4,7 +4,7 @@ import type { Chapter, Installation } from '../../../lab/src/install/installatio
 import { command } from '../manual.js';
 
 export const VIRTUAL_IP = '10.77.0.80';
-const REMEDY = 'apt install linux-image-amd64';
+const REMEDY = 'apt install linux-image-$(dpkg --print-architecture)';
 const SHOW_ALARM = command('directorate alarms show ID');
 
 interface Alarm {
@@ -36,7 +36,7 @@ async function proveDirectorWithoutIpvs({ manager, nodes }: Installation): Promi
     expect(status.state !== 'up', `${subject} is up though nothing can be balanced`);
   }
   const found = await director.refused('directorate-agent doctor');
-  expect(found.includes('linux-image-amd64'), `the doctor names no remedy: ${found}`);
+  expect(found.includes('linux-image-$(dpkg --print-architecture)'), `the doctor names no remedy: ${found}`);
 }
 
 export const service: Chapter = {

@@ -45,7 +45,9 @@ describe(IpvsadmDriver.name, () => {
   it('says what to do where the kernel has no IPVS', async () => {
     const words = "ipvsadm -Sn: exit 2: Can't initialize ipvs: Protocol not available\nAre you sure that …";
     const run = (): Promise<CommandResult> => Promise.reject(new DomainError('command-failed', words));
-    await expect(new IpvsadmDriver({ run }).table()).rejects.toThrow('apt install linux-image-amd64');
+    await expect(new IpvsadmDriver({ run }).table()).rejects.toThrow(
+      'apt install linux-image-$(dpkg --print-architecture)',
+    );
   });
 
   it('says what to do where ipvsadm is not installed', async () => {

@@ -1,8 +1,8 @@
+import { KERNEL_PACKAGE } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import type { CommandRunner } from '../command/command-runner.js';
 
-const NO_IPVS =
-  "the kernel has no IPVS: install the distribution's kernel with modules (Debian: apt install linux-image-amd64) and reboot";
+const NO_IPVS = `the kernel has no IPVS: install the distribution's kernel with modules (Debian: apt install ${KERNEL_PACKAGE}) and reboot`;
 const NO_PROGRAM = 'ipvsadm is not installed, so the IPVS table cannot be read or changed: run apt install ipvsadm';
 
 function findRemedy({ message, cause }: DomainError): string | null {

@@ -1,4 +1,5 @@
 import type { EntityManager } from 'typeorm';
+import { KERNEL_PACKAGE } from '#libs/domain';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import type { Machine } from '../../fleet/machines/machine.js';
 
@@ -18,6 +19,6 @@ export async function directorAdvice(tx: EntityManager, { id, name }: Machine): 
   }
   return (
     `The kernel of ${name} has no IPVS, which a director needs. Install the distribution's kernel with modules ` +
-    '(Debian: apt install linux-image-amd64) and reboot it, or remove the director role.'
+    `(Debian: apt install ${KERNEL_PACKAGE}) and reboot it, or remove the director role.`
   );
 }

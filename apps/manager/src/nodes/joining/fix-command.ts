@@ -1,4 +1,5 @@
 import type { CheckResult } from '#libs/contracts';
+import { KERNEL_PACKAGE } from '#libs/domain';
 
 /**
  * For each check, a command to run on the node that fixes the problem or shows its cause. The commands are constants:
@@ -10,7 +11,7 @@ const COMMANDS: Readonly<Record<string, string>> = {
   'clock-skew': 'apt-get install -y chrony && systemctl enable --now chrony',
   'agent-version': 'directorate-agent --version',
   membership: 'directorate-agent leave',
-  'kernel-modules': 'apt-get install -y linux-image-amd64 && modprobe ip_vs',
+  'kernel-modules': `apt-get install -y ${KERNEL_PACKAGE} && modprobe ip_vs`,
   'method-direct-routing': 'ip -brief address && ip neighbour',
   'method-tunneling': 'modprobe -a ipip ip6_tunnel',
   'method-masquerading': 'ip route && ip rule',

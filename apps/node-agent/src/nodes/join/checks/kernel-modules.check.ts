@@ -1,8 +1,8 @@
-import { SCHEDULERS } from '#libs/domain';
+import { KERNEL_PACKAGE, SCHEDULERS } from '#libs/domain';
 import type { ModulePort } from '#libs/host';
 import { fail, pass, warn, type JoinCheck, type CheckFinding } from './check.js';
 
-const FIX = 'Install the distribution kernel with modules (Debian: apt install linux-image-amd64) and reboot.';
+const FIX = `Install the distribution kernel with modules (Debian: apt install ${KERNEL_PACKAGE}) and reboot.`;
 
 /** A director needs ip_vs and its schedulers. The other roles need no module. */
 export function kernelModulesCheck(modules: ModulePort): JoinCheck {
