@@ -29,7 +29,7 @@ const ALWAYS = [
   { package: 'openssl', anyOf: ['/usr/bin/openssl'] },
 ];
 /** What the guest needs where the running kernel has no IPVS. */
-const GUEST = [
+export const GUEST = [
   { package: 'qemu-system-x86', anyOf: ['/usr/bin/qemu-system-x86_64'] },
   { package: 'busybox-static', anyOf: ['/bin/busybox', '/usr/bin/busybox'] },
   { package: 'xz-utils', anyOf: ['/usr/bin/xz'] },

@@ -20,6 +20,18 @@ const BUILT_IN = {
 const MODULES = `IP_VS IP_VS_RR IP_VS_WRR IP_VS_LC IP_VS_WLC IP_VS_SH IP_VS_MH BLK_DEV_DRBD NFSD NFS_FS NFS_V3 NFS_V4
   DUMMY MACVLAN NET_IPIP SOFT_WATCHDOG WIREGUARD VXLAN`;
 
+/** The options that the product needs on a kernel with an initramfs, which mounts /dev itself. */
+export const PRODUCT_OPTIONS = [
+  BUILT_IN.systemd,
+  BUILT_IN.files,
+  BUILT_IN.network,
+  BUILT_IN.firewall,
+  BUILT_IN.ipvs,
+  MODULES,
+]
+  .flatMap((names) => names.split(/\s+/))
+  .filter((name) => name !== 'DEVTMPFS_MOUNT');
+
 const assign = (names: string, value: string): string[] =>
   names.split(/\s+/).map((name) => `CONFIG_${name}=${value}\n`);
 
