@@ -14,6 +14,7 @@ import { DocumentStore } from '../../machine-state/document.store.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { StateDirectory } from '../../shared/state-directory.js';
+import { checkAppArmor } from './apparmor-check.js';
 import { judgeCertificate } from './certificate-check.js';
 import { asFinding } from './join-checks.js';
 import { checkPrograms } from './program-check.js';
@@ -57,6 +58,7 @@ export async function examineNode(parts: DoctorParts): Promise<Finding[]> {
     ...(await runGuardedCheck('Programs', () => checkPrograms(roles, parts.programDirectories ?? PROGRAM_DIRECTORIES))),
     ...(await Promise.all(checks.map(([what, check]) => asFinding(what, check, roles)))).flat(),
     ...(await runGuardedCheck('Firewall', () => checkFirewall(config, host.commands, documents.current()))),
+    ...(await runGuardedCheck('AppArmor', () => checkAppArmor())),
     ...(await runGuardedCheck('Service', () => checkUnit(host, config))),
     ...(await runGuardedCheck('ipvsadm', () =>
       checkIpvsadmService(roles, parts.ipvsadmSettings ?? '/etc/default/ipvsadm'),
