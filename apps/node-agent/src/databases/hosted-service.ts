@@ -186,6 +186,9 @@ export class HostedService {
     this.freeBytes = await server.directory.readFreeBytes();
     if ((await server.readStatus()) === null) return;
     await server.filter.apply(wanted.port, wanted.clientAddresses);
+    await server.upgradeSystemTables().catch((error: unknown) => {
+      this.context.log.warn('the system tables of a database server were not upgraded', { error: messageOf(error) });
+    });
     server.timeZones.updateInBackground((error) => {
       this.context.log.warn('the time zones were not loaded into a database server', { error: messageOf(error) });
     });

@@ -52,12 +52,17 @@ export async function serveCopies(
   );
 }
 
-/** This node prepares the copy with its own programs, which cannot read the files of a newer series. */
-export async function assertCanReadCopy(commands: CommandRunner, writer: SqlAccess): Promise<void> {
+/**
+ * This node prepares the copy with its own programs, which cannot read the files of a newer series.
+ * Returns the writer's version.
+ */
+export async function assertCanReadCopy(commands: CommandRunner, writer: SqlAccess): Promise<string> {
   const [row] = await withSql(writer, (sql) => sql('SELECT @@version AS version'));
   const { stdout, stderr } = await commands.run({ program: 'mariadb-backup', args: ['--no-defaults', '--version'] });
-  const fault = describeOlderStandby(stdout + stderr, row?.['version'] ?? '');
+  const version = row?.['version'] ?? '';
+  const fault = describeOlderStandby(stdout + stderr, version);
   if (fault !== null) throw new Error(fault);
+  return version;
 }
 
 /** Fetches a copy of the writer's data into an empty directory, and makes it ready for a server. */

@@ -3,6 +3,7 @@ import { messageOf } from '#libs/errors';
 import { Backoff, type BackoffOptions } from '../../shared/backoff.js';
 import type { MariadbServer } from '../server/mariadb-server.js';
 import type { Sql } from '../server/sql.js';
+import { recordVersionOfCopy } from '../server/system-tables.js';
 import { assertCanReadCopy, fetchCopy } from './data-copy.js';
 import { partnerAccess, REPLICATION_USER } from './pair-record.js';
 
@@ -169,9 +170,11 @@ export class Follower {
         await directory.writeState({ duty: 'standby' });
       }
       await sql('SET GLOBAL gtid_slave_pos = @@gtid_binlog_pos');
+      // Since 11.4, a standby verifies certificates by default, and so refuses a writer without TLS, such as 10.11.
       await sql(
         `CHANGE MASTER TO master_host = ?, master_port = ${port}, master_user = ?, master_password = ?,
-          master_use_gtid = slave_pos, master_connect_retry = 1, master_heartbeat_period = 1`,
+          master_use_gtid = slave_pos, master_connect_retry = 1, master_heartbeat_period = 1,
+          master_ssl = 0, master_ssl_verify_server_cert = 0`,
         [address, REPLICATION_USER, secret],
       );
       await sql('START SLAVE');
@@ -187,9 +190,13 @@ export class Follower {
     this.copying = new AbortController();
     const source = { port, secret, signal: this.copying.signal };
     const replaceData = async (): Promise<string> => {
-      await assertCanReadCopy(server.context.commands, partnerAccess(address, port, secret));
+      const version = await assertCanReadCopy(server.context.commands, partnerAccess(address, port, secret));
       await server.kill();
-      await server.directory.replace((target) => fetchCopy(address, source, target));
+      await server.directory.replace(async (target) => {
+        const state = await fetchCopy(address, source, target);
+        await recordVersionOfCopy(target, version);
+        return state;
+      });
       [this.needsCopy, this.starts] = [false, 0];
       return 'Replication failed again after a new copy. Another copy follows after a pause.';
     };

@@ -11,6 +11,7 @@ import { DataDirectory } from './data-directory.js';
 import { PortFilter } from './port-filter.js';
 import { renderServerConfig } from './server-config.js';
 import { rootAccess, withSql, type Sql, type SqlAccess } from './sql.js';
+import { upgradeSystemTables } from './system-tables.js';
 import { TimeZones } from './time-zones.js';
 
 export interface ServerContext {
@@ -175,6 +176,12 @@ export class MariadbServer {
       const bytes = memoryMegabytes * 2 ** 20;
       if (Number(pool?.['bytes']) !== bytes) await sql(`SET GLOBAL innodb_buffer_pool_size = ${bytes}`);
     });
+  }
+
+  /** Takes seconds after an upgrade to another series, and no time otherwise. */
+  async upgradeSystemTables(): Promise<void> {
+    const [row] = await this.query((sql) => sql('SELECT @@version AS version'));
+    await upgradeSystemTables(this.directory, row?.['version'] ?? '');
   }
 
   async probe(timeout: AbortSignal): Promise<ProbeResult> {

@@ -12,7 +12,8 @@ import { inspectDatabase } from './dumping/inspect-database.js';
 import { limitLockWaits } from './lock-waits.js';
 import { BUFFER_BYTES } from './temporary-dumps.js';
 
-export const CLIENT_OPTIONS = ['--no-defaults', '--default-character-set=utf8mb4'];
+/** Since 11.4, the clients verify certificates by default, and print a warning when they cannot. */
+export const CLIENT_OPTIONS = ['--no-defaults', '--skip-ssl-verify-server-cert', '--default-character-set=utf8mb4'];
 const DUMP_OPTIONS = [
   // A row can be twice as long in the dump, and no server accepts a statement of more than 1 GiB.
   '--max-allowed-packet=500M',
