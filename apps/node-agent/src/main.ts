@@ -16,6 +16,7 @@ import { setup } from './cli/setup.js';
 import { status } from './cli/status.js';
 import { backUpNode, restoreFiles } from './cli/store-backups.js';
 import { takeOver } from './cli/take-over.js';
+import { upgradePostgresql } from './cli/upgrade-postgresql.js';
 import { voteAlone } from './cli/vote-alone.js';
 import { composeAgent } from './compose.js';
 import { systemClock } from './shared/clock.js';
@@ -36,6 +37,7 @@ const USAGE = `directorate-agent ${AGENT_VERSION}: the node agent of a Directora
                                         keep writer roles running here when the other voters are switched off
   directorate-agent manage-alone [--other-is-off]
                                         become the only manager when a pair's other server and arbiter are lost
+  directorate-agent upgrade-postgresql  move a manager pair's database to the newest installed PostgreSQL
   directorate-agent backup [--new-repository] [--resume]
                                         back up this server's stores and databases now; --new-repository: accept a new
                                         disk or destination; --resume: also back up a store that was recreated
@@ -88,6 +90,7 @@ async function main(args: readonly string[]): Promise<number> {
     'take-over',
     'vote-alone',
     'manage-alone',
+    'upgrade-postgresql',
     'leave',
     'import',
     'backup',
@@ -112,6 +115,7 @@ async function main(args: readonly string[]): Promise<number> {
   if (command === 'vote-alone') return print(await voteAlone(config, values['other-is-off'] === true));
   if (command === 'manage-alone')
     return print(await manageAlone(config, systemClock, log, values['other-is-off'] === true));
+  if (command === 'upgrade-postgresql') return print(await upgradePostgresql(config));
   if (command === 'backup') {
     const consent = { newRepository: values['new-repository'] === true, resume: values.resume === true };
     return print(await backUpNode({ config, clock: systemClock, log, rootOf: keptAt }, consent));

@@ -48,7 +48,7 @@ export { ProcessTree } from './processes/process-tree.js';
 export { type ProcessStatus, readProcessStatus } from './processes/process-status.js';
 export { ADDRESS_GUARD_SCRIPT } from './processes/address-guard.js';
 export { killProftpdSession, listProftpdSessions, readProftpdSession } from './processes/proftpd-sessions.js';
-export { PostgresServer } from './postgres/postgres-server.js';
+export { findNewestPostgres, PostgresServer } from './postgres/postgres-server.js';
 export { isPostmasterOf, parsePostmasterFile, readPostmasterFile } from './postgres/postmaster-file.js';
 export { CommandFailed, errorOutputOf, hasExitedWith, OutputLimitExceeded } from './command/command-failed.js';
 export { SpawnRunner } from './command/spawn-runner.js';

@@ -4,13 +4,16 @@ import type { LeaveRequest } from '../commands/leave-request.js';
 import type { CoreContext } from '../context.js';
 import type { ProgramUpdates } from '../daemons/program-updates.js';
 import type { Redundancy } from '../redundancy/compose-redundancy.js';
+import type { ManagerPair } from '../redundancy/manager-pair/compose-manager-pair.js';
 import type { NodeShutdown } from '../shutdown/node-shutdown.js';
 import { type RunningParts, runningStatus } from './agent-status.js';
 import { type ControlActions, ControlServer } from './control-server.js';
 
 interface ControlParts extends Pick<RunningParts, 'reconciler' | 'queue' | 'services' | 'storage' | 'listeners'> {
-  readonly redundancy: Pick<Redundancy, 'describeLostMajority' | 'releaseAbandonedRoles' | 'voteAlone'>;
   readonly firewall: Pick<ControlActions, 'requestFirewallPlan'>;
+  readonly redundancy: Pick<Redundancy, 'describeLostMajority' | 'releaseAbandonedRoles' | 'voteAlone'> & {
+    readonly managerPair: ManagerPair;
+  };
   readonly programUpdates: ProgramUpdates;
   readonly leaveCluster: LeaveCluster;
   readonly leaveRequest: LeaveRequest;
@@ -39,6 +42,8 @@ export function composeControl(context: CoreContext, parts: ControlParts): Contr
             .then(() => null, messageOf)
             .then((refusal) => ({ refusal })),
     requestFirewallPlan: () => parts.firewall.requestFirewallPlan(),
+    upgradePostgresql: () =>
+      redundancy.managerPair.driver.upgradeDatabase().catch((error: unknown) => ({ failure: messageOf(error) })),
     prepareShutdown: () => shutdown.prepare(),
     leaveProgress: () => leaveRequest.progress(),
     stay: () => Promise.resolve({ requestId: leaveRequest.withdraw() }),

@@ -15,6 +15,8 @@ export interface ControlActions {
   stay(): Promise<unknown>;
   /** Called when the admin confirms that the other voters are switched off. */
   voteAlone(): Promise<unknown>;
+  /** Moves the manager pair's data to the newest installed PostgreSQL. */
+  upgradePostgresql(): Promise<unknown>;
   /** Drains the node and hands its work over, because the host is shutting down. */
   prepareShutdown(): Promise<unknown>;
   /** Asks the manager what this node must accept. Resolves to null if it does not answer. */
@@ -92,6 +94,8 @@ export class ControlServer {
         return () => this.actions.voteAlone();
       case 'GET /firewall-plan':
         return () => this.actions.requestFirewallPlan();
+      case 'POST /upgrade-postgresql':
+        return () => this.actions.upgradePostgresql();
       case 'POST /shutdown':
         return () => this.actions.prepareShutdown();
       default:

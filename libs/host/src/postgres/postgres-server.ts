@@ -30,6 +30,15 @@ const SHOWN_CHARACTERS = 300;
 /** postgres(1): SIGINT is the fast shutdown, which does not wait for clients. */
 const UNIT = { name: 'postgresql', stopSignal: 'SIGINT', stopTimeoutSeconds: 60 };
 
+const isInstalled = (version: string | number): boolean =>
+  existsSync(join(VERSIONS_DIR, String(version), 'bin', 'pg_ctl'));
+
+/** Returns the newest major version whose server is installed, or null. */
+export async function findNewestPostgres(): Promise<number | null> {
+  const installed = (await readdir(VERSIONS_DIR).catch(() => [])).filter(isInstalled);
+  return installed.length === 0 ? null : Math.max(...installed.map(Number));
+}
+
 /**
  * A PostgreSQL server with its own data directory, run as the user postgres. It outlives the process that starts it.
  */
@@ -43,9 +52,8 @@ export class PostgresServer {
    */
   async version(): Promise<number | null> {
     const ofData = await this.versionOfData();
-    const names = ofData === null ? await readdir(VERSIONS_DIR).catch(() => []) : [ofData];
-    const installed = names.filter((name) => existsSync(join(VERSIONS_DIR, name, 'bin', 'pg_ctl')));
-    return installed.length === 0 ? null : Math.max(...installed.map(Number));
+    if (ofData === null) return findNewestPostgres();
+    return isInstalled(ofData) ? Number(ofData) : null;
   }
 
   async isRunning(): Promise<boolean> {

@@ -34,7 +34,7 @@ interface MemberContext extends PairContext {
 
 export interface ManagerPair {
   readonly part: MachinePart;
-  readonly driver: RoleDriver & Pick<ManagerDriver, 'unservedMs'>;
+  readonly driver: RoleDriver & Pick<ManagerDriver, 'unservedMs' | 'upgradeDatabase'>;
   load(): Promise<void>;
   /**
    * Returns the document to apply, with the quorum IP added if this node has continued alone. Such a node must assign
@@ -138,6 +138,11 @@ export function composeManagerPair(context: MemberContext): ManagerPair {
         failure = `state.json in ${machine.state.dir} cannot be read: ${messageOf(error)}`;
         return null;
       });
+      if (state !== null) {
+        await machine.upgrade.cleanUp().catch((error: unknown) => {
+          context.log.error('an interrupted upgrade of PostgreSQL was not cleaned up', { error: messageOf(error) });
+        });
+      }
       // The manager needs its database even if this node is no longer a cluster member.
       if (state?.isAlone === true) void settle();
     },

@@ -42,7 +42,11 @@ function awaitedBy(duty: Duty): string {
 }
 
 /** Renders postgresql.conf. A reload is enough to change from one mode (`Duty`) to another. */
-export function settingsText(duty: Duty, { dir, listenAddress, port }: DatabasePlace): string {
+export function settingsText(
+  duty: Duty,
+  { dir, listenAddress, port }: DatabasePlace,
+  newestVersion: number | null,
+): string {
   const settings = {
     data_directory: join(dir, 'data'),
     hba_file: join(dir, 'hba.conf'),
@@ -72,6 +76,8 @@ export function settingsText(duty: Duty, { dir, listenAddress, port }: DatabaseP
     synchronous_standby_names: awaitedBy(duty),
     primary_conninfo: duty.kind === 'standby' ? `${duty.source} application_name=${duty.name}` : '',
     'directorate.duty': duty.kind,
+    // The partner reads this before it moves the data to another major version.
+    'directorate.newest_version': String(newestVersion ?? ''),
   };
   return Object.entries(settings)
     .map(([name, value]) => `${name} = '${value.replaceAll("'", "''")}'\n`)

@@ -64,12 +64,20 @@ export class Follower {
       .finally(() => (this.isCopying = false));
   }
 
+  /** PostgreSQL replicates only within one major version. */
+  private async hasOtherVersion(source: string): Promise<boolean> {
+    const { database } = this.machine;
+    const version = await database.versionAt(source).catch(() => null);
+    return version !== null && version !== (await database.server.version());
+  }
+
   private async isStuck({ source }: Pair, name: string): Promise<boolean> {
     const { database } = this.machine;
     const isReceiving = await database
       .runAs({ kind: 'standby', source, name })
       .then(() => database.isReceiving())
       .catch(() => false);
+    if (!isReceiving && (await this.hasOtherVersion(source))) return true;
     // A standby that is still replaying the WAL that it has is slow, not stuck.
     const segment = isReceiving ? null : await database.server.recoverySegment();
     const isReplaying = segment !== null && segment > this.furthestSegment;

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { chmod, mkdir, mkdtemp, readdir, readFile, rm, statfs, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp, readdir, readFile, rename, rm, statfs, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -414,6 +414,53 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
     await a.machine.state.change({ isWhole: false });
     await inSync(b, a);
     expect(a.logged.at(-1)).toContain('cloning');
+  });
+
+  describe('a major upgrade', () => {
+    /** A host may have only one version. A copy within it takes the same steps, and has another system identifier too. */
+    function upgrade(): Promise<unknown> {
+      vi.spyOn(b.machine.upgrade, 'plan').mockResolvedValueOnce({ from: 0, to: 1 });
+      return b.driver.upgradeDatabase();
+    }
+
+    it('is refused on the standby, and changes nothing without a newer version', async () => {
+      await expect(a.driver.upgradeDatabase()).rejects.toThrow('Run the command on b');
+      const version = await b.machine.database.newestVersionAt(b.pair.source);
+      expect(await b.driver.upgradeDatabase()).toEqual({ from: version, to: version });
+    });
+
+    it('keeps the data and the standby if the dump cannot be loaded', async () => {
+      await ask(
+        b,
+        `CREATE TABLE misfit (n int CHECK (current_setting('listen_addresses') <> '')); INSERT INTO misfit VALUES (1)`,
+      );
+      await expect(upgrade()).rejects.toThrow('misfit');
+      expect(parseRecord(view.record)?.standbyName).not.toBeNull();
+      await inSync(b, a);
+      await ask(b, 'DROP TABLE misfit');
+      expect(readPairOrder(b.stateDir)?.mode).toBe('active');
+    });
+
+    it('returns to the former data after a crash in the middle of the swap', async () => {
+      const { server, place } = b.machine.database;
+      await server.stop();
+      await rename(server.place.dataDir, join(place.dir, 'outgoing'));
+      await b.machine.upgrade.cleanUp();
+      await inSync(b, a);
+      expect(await notes(b)).toBe('1 2 3 4');
+    });
+
+    it('keeps the former data, and bars the standby until it has the new', async () => {
+      await upgrade();
+      expect((await b.machine.database.kept())[0]).toMatch(/\.data$/);
+      await expect(win(a)).rejects.toThrow('may lack');
+      // With the same version on both sides, the standby copies the data only after it has received nothing for a while.
+      await b.driver.serve(ROLE, term);
+      await a.driver.standBy(ROLE, view);
+      clock.skip(61_000);
+      await inSync(b, a);
+      expect(await notes(a)).toBe('1 2 3 4');
+    });
   });
 
   it('continues alone when an admin confirms, and the former holder does not start again', async () => {

@@ -8,6 +8,7 @@ import { Mutex } from '../../shared/mutex.js';
 import { oneLine } from '../../shared/one-line.js';
 import { Follower } from './follower.js';
 import type { Readiness } from './local-manager.js';
+import type { VersionChange } from './major-upgrade.js';
 import type { Pair, PairMachine } from './pair-machine.js';
 import { type PairRecord, parseRecord } from './pair-state.js';
 import { Synchrony } from './synchrony.js';
@@ -47,6 +48,9 @@ export class ManagerDriver implements RoleDriver {
   private silenceMs = SILENCE_MS;
   private lastTrouble: string | null = null;
   private filesDueAtMs = -Infinity;
+  private readonly upgrades = new Mutex();
+  /** True while the manager stands by, because its data is copied to another version of PostgreSQL. */
+  private isPaused = false;
 
   constructor(
     private readonly machine: PairMachine,
@@ -120,6 +124,7 @@ export class ManagerDriver implements RoleDriver {
     return this.troubleOf(role, null, async (pair) => {
       const { machine, synchrony, clock } = this;
       if (synchrony === null) return 'Its database was not promoted to primary.';
+      if (this.isPaused) return null;
       if (pair.isEnding) {
         // Release the standby first: the partner may never learn that the pair has ended, and must not take the freed
         // role.
@@ -171,7 +176,7 @@ export class ManagerDriver implements RoleDriver {
     return this.mutex.run(async () => {
       const { machine } = this;
       const [state, section] = [machine.state.current(), read()];
-      if (state === null || this.follower.isBusy()) return;
+      if (state === null || this.follower.isBusy() || this.isPaused) return;
       const own = section?.id === state.pairId ? section : undefined;
       const isLeftAlone = state.isAlone || own?.partner === null || (await machine.state.isWishedAlone());
       if (isLeftAlone && state.isWhole) return machine.runAlone();
@@ -202,6 +207,59 @@ export class ManagerDriver implements RoleDriver {
       await database.server.stop();
       return 'restarted';
     });
+  }
+
+  /**
+   * Moves the data to the newest installed PostgreSQL. The slow steps run outside the mutex, so that the node can still
+   * give up the role. Until the last step, the standby has every confirmed commit and can take over.
+   */
+  upgradeDatabase(): Promise<VersionChange> {
+    return this.upgrades.run(async () => {
+      const { machine, synchrony, clock } = this;
+      const change = await machine.upgrade.plan(this.findStandbyToUpgrade());
+      if (change.from === change.to) return change;
+      const whileActive = (step: () => Promise<void>): Promise<void> =>
+        this.mutex.run(() => {
+          if (this.synchrony !== synchrony || synchrony?.term.signal.aborted === true)
+            throw new Error('The role manager has left this node.');
+          return step();
+        });
+      try {
+        await machine.upgrade.prepare();
+        await whileActive(async () => {
+          this.isPaused = true;
+          this.unservedSinceMs = clock.monotonicMs();
+          await machine.writeOrder('standby', (await machine.manager.order())?.epoch);
+        });
+        await machine.untilStandingBy(synchrony?.term.signal);
+        await whileActive(() => machine.database.runAs({ kind: 'fenced' }));
+        await machine.upgrade.copy();
+        await whileActive(async () => {
+          await synchrony?.release();
+          await machine.upgrade.swap();
+        });
+        this.log.info("the manager pair's PostgreSQL was upgraded", { ...change });
+        return change;
+      } finally {
+        this.managerDueAtMs = clock.monotonicMs() + PATIENCE_MS.start;
+        this.isPaused = false;
+        await machine.upgrade.cleanUp();
+      }
+    });
+  }
+
+  /** Null if the pair has ended. Throws unless this node runs the active manager, and its standby is current. */
+  private findStandbyToUpgrade(): { name: string; source: string } | null {
+    const pair = this.pair();
+    if (this.machine.state.current()?.isAlone === true) return null;
+    if (pair === null)
+      throw new Error('This node is not in a manager pair. For a single manager, use pg_upgradecluster.');
+    const { name } = pair.partner;
+    if (this.synchrony === null)
+      throw new Error(`This node does not run the active manager. Run the command on ${name}.`);
+    if (!this.synchrony.isProtected())
+      throw new Error(`${name} is not a current standby. Wait until "directorate manager-pair status" says protected.`);
+    return { name, source: pair.source };
   }
 
   private livingPair(role: Role): Pair | null {

@@ -1,8 +1,8 @@
 import { constants, existsSync } from 'node:fs';
-import { mkdir, open, readdir, rename, rm } from 'node:fs/promises';
+import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { findUser, PostgresServer, syncDirectory, writeWhole } from '#libs/host';
+import { findNewestPostgres, findUser, PostgresServer, syncDirectory, writeWhole } from '#libs/host';
 import { readIfThere } from '#libs/installation';
 import type { Membership } from '../../identity/identity.js';
 import { HangWatch } from '../../daemons/hang-watch.js';
@@ -96,8 +96,14 @@ export class PairDatabase {
     });
   }
 
+  async copyCertificates(other: PairDatabase): Promise<void> {
+    for (const name of ['ca.pem', 'node.pem', 'ident.conf'])
+      await this.write(this.path(name), await readFile(other.path(name), 'utf8'));
+  }
+
   async runAs(duty: Duty): Promise<void> {
-    await this.configure({ 'hba.conf': accessText(duty), 'postgresql.conf': settingsText(duty, this.place) });
+    const settings = settingsText(duty, this.place, await findNewestPostgres());
+    await this.configure({ 'hba.conf': accessText(duty), 'postgresql.conf': settings });
     const isStandby = duty.kind === 'standby';
     const postmaster = await this.server.findProcess();
     const watch = this.watches[isStandby ? 'standby' : 'primary'];
@@ -153,10 +159,13 @@ export class PairDatabase {
   async clone(source: string, beforeSwap: () => Promise<void>): Promise<void> {
     const draft = this.path('clone');
     await rm(draft, { recursive: true, force: true });
-    await this.server.run('pg_basebackup', ['-w', '-d', source, '-D', draft, '-X', 'stream', '-c', 'fast', '-s', '1']);
+    // A server without data uses the newest programs, which can also copy from a newer version than the present data has.
+    const copy = new PostgresServer({ ...this.server.place, dataDir: draft });
+    await copy.run('pg_basebackup', ['-w', '-d', source, '-D', draft, '-X', 'stream', '-c', 'fast', '-s', '1']);
     await this.write(join(draft, 'standby.signal'), '');
+    const isSameVersion = (await copy.version()) === (await this.server.version());
     await beforeSwap();
-    await this.discard();
+    await (isSameVersion ? this.discard() : this.putAside());
     await rename(draft, this.dataDir);
     await syncDirectory(this.place.dir);
   }
@@ -195,7 +204,11 @@ export class PairDatabase {
 
   async putAside(): Promise<void> {
     await this.server.stop();
-    if (existsSync(this.dataDir)) await rename(this.dataDir, `${this.nextKept()}.data`);
+    if (existsSync(this.dataDir)) await this.keepDirectory(this.dataDir);
+  }
+
+  keepDirectory(dataDir: string): Promise<void> {
+    return rename(dataDir, `${this.nextKept()}.data`);
   }
 
   /** Lists the paths of saved dumps and data directories, newest first. */
@@ -214,6 +227,17 @@ export class PairDatabase {
   /** Returns the mode (`Duty`) that the partner's database runs in. */
   dutyAt(source: string): Promise<string> {
     return this.server.query('SHOW directorate.duty', `${source} dbname=template1`);
+  }
+
+  /** Returns the major version that the partner's database runs. */
+  async versionAt(source: string): Promise<number> {
+    return Number.parseInt(await this.server.query('SHOW server_version', `${source} dbname=template1`), 10);
+  }
+
+  /** Returns the newest major version that is installed on the partner, or 0 if its agent is older than 0.4. */
+  async newestVersionAt(source: string): Promise<number> {
+    const statement = "SELECT current_setting('directorate.newest_version', true)";
+    return Number(await this.server.query(statement, `${source} dbname=template1`));
   }
 
   async storeFiles(files: ManagerFiles): Promise<void> {

@@ -10,6 +10,7 @@ import type { Log } from '../../shared/log.js';
 import type { DatabasePlace } from './database-settings.js';
 import { describeFullDisk } from './full-disk.js';
 import { LocalManager } from './local-manager.js';
+import { MajorUpgrade } from './major-upgrade.js';
 import { installManagerFiles, type ManagerFiles, readManagerFiles } from './manager-files.js';
 import { PairDatabase } from './pair-database.js';
 import { PairStateFile } from './pair-state.js';
@@ -41,6 +42,7 @@ export class PairMachine {
   readonly state: PairStateFile;
   readonly database: PairDatabase;
   readonly manager: LocalManager;
+  readonly upgrade: MajorUpgrade;
   private published: ManagerFiles | null = null;
 
   constructor(private readonly options: PairMachineOptions) {
@@ -50,6 +52,7 @@ export class PairMachine {
       log.error("the manager pair's PostgreSQL hung, and is restarted", { detail });
       onService?.({ name: 'postgresql', state: 'failed', detail, since: clock.now().toISOString() }, 'running');
     });
+    this.upgrade = new MajorUpgrade(this.database, clock);
     this.manager = new LocalManager(options.managerSettingsFile);
   }
 
@@ -191,11 +194,11 @@ export class PairMachine {
     }
   }
 
-  private async untilStandingBy(signal: AbortSignal): Promise<void> {
+  async untilStandingBy(signal?: AbortSignal): Promise<void> {
     const { clock } = this.options;
     const untilMs = clock.monotonicMs() + MANAGER_STOP_MS;
     while ((await this.manager.readiness())?.role !== 'standby') {
-      signal.throwIfAborted();
+      signal?.throwIfAborted();
       if (clock.monotonicMs() > untilMs) throw new Error('The manager did not restart in standby mode');
       await clock.sleep(POLL_MS);
     }

@@ -35,6 +35,11 @@ export class Synchrony {
     this.isNamed = this.isAwaited = standbyName === this.name;
   }
 
+  /** Whether the standby has every confirmed commit. */
+  isProtected(): boolean {
+    return this.isNamed;
+  }
+
   /** Continues without the standby, which can no longer take over after this. */
   async release(): Promise<void> {
     this.isNamed = false;
