@@ -17,6 +17,7 @@ export { AdvertListener, type Advert } from './network/advert-listener.js';
 export { PacketSender, SocatSender } from './network/frame-sender.js';
 export { removeRoleAddresses } from './gate/carried-addresses.js';
 export { KernelGate } from './gate/kernel-gate.js';
+export { AddressRemovals, type AddressRemoval } from './network/address-removals.js';
 export { AddressPulse } from './network/address-pulse.js';
 export { deviceIndexOf, ownAddresses, type OwnAddress } from './network/own-devices.js';
 export { type Nftables, openNftables } from './gate/nftables.js';

@@ -187,9 +187,9 @@ describe(planMachineNetwork.name, () => {
     const before = kernel.text();
     const desired = { ...nothing, manager, realServer: [{ ...all, directorIp: '10.0.0.10' }] };
     expect(lines(kernel.carryOut(desired)).filter((line) => line.includes(' rule '))).toEqual([
-      'ip -4 rule add from 10.0.0.2 ipproto tcp sport 7480 lookup 254 priority 7479',
-      'ip -4 rule add from 10.0.0.2 to 10.0.0.1 ipproto tcp dport 7379 lookup 254 priority 7479',
-      expect.stringMatching(/^ip -4 rule add from 10.0.0.2 lookup 7\d+ priority 7480$/),
+      'ip -4 rule add from 10.0.0.2 ipproto tcp sport 7480 lookup 254 priority 7479 protocol kernel',
+      'ip -4 rule add from 10.0.0.2 to 10.0.0.1 ipproto tcp dport 7379 lookup 254 priority 7479 protocol kernel',
+      expect.stringMatching(/^ip -4 rule add from 10.0.0.2 lookup 7\d+ priority 7480 protocol kernel$/),
     ]);
     expect(lines(kernel.carryOut({ ...nothing, manager })).at(0)).toContain('priority 7480');
     expect(kernel.text()).toEqual(before);

@@ -4,6 +4,9 @@ import type { NetworkStep, PolicyRoute, PolicyRule } from './network.js';
 
 const familyOption = (family: AddressFamily): string => (family === 'ipv6' ? '-6' : '-4');
 
+/** systemd-networkd deletes the rules and routes of other programs, except those that seem to be the kernel's. */
+const AS_KERNEL = ['protocol', 'kernel'];
+
 function renderRule(verb: 'add' | 'del', rule: PolicyRule): string[] {
   return [
     'ip', familyOption(rule.family), 'rule', verb, 'from', rule.from,
@@ -12,6 +15,7 @@ function renderRule(verb: 'add' | 'del', rule: PolicyRule): string[] {
     ...(rule.port === 0 ? [] : ['sport', String(rule.port)]),
     ...(rule.to === undefined ? [] : ['dport', String(rule.to.port)]),
     'lookup', String(rule.table), 'priority', String(rule.priority),
+    ...(verb === 'add' ? AS_KERNEL : []),
   ]; // prettier-ignore
 }
 
@@ -28,6 +32,7 @@ function renderRoute(verb: 'replace' | 'del', route: PolicyRoute): string[] {
     route.device,
     'table',
     String(route.table),
+    ...(verb === 'replace' ? AS_KERNEL : []),
   ];
 }
 

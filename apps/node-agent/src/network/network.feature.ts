@@ -1,18 +1,22 @@
 import type { MachineReport, ManagerEndpoints } from '#libs/contracts';
-import { BackgroundProcesses, LinuxLayout } from '#libs/host';
+import { AddressRemovals, BackgroundProcesses, LinuxLayout } from '#libs/host';
 import type { DesiredNetwork } from '#libs/net';
 import type { FeatureContext } from '../context.js';
 import type { Feature } from '../feature.js';
 import { NETWORK_CHECK_MS } from '../machine-state/pace.js';
 import { trackPrivateDevice } from '../machine/machine-facts.js';
 import { StateDirectory } from '../shared/state-directory.js';
+import { WakeableLoop } from '../shared/wakeable-loop.js';
 import { AddressWatch, type AddressWatchOptions } from './address-watch.js';
 import { HairpinPart } from './hairpin.part.js';
 import { NetworkPart } from './network.part.js';
+import { checkRemovals } from './removal-watch.js';
 import { Segment } from './segment.js';
 import { NetworkChanges } from './settings/network-changes.js';
 import { SettingsFiles } from './settings/settings-files.js';
 import { OutboundFilterPart } from './rehearsal/outbound-filter.part.js';
+
+const REMOVAL_CHECK_MS = 500;
 
 interface NetworkDependencies {
   /** The addresses of the writer roles that this node holds, and of a mail service that it runs alone. */
@@ -62,10 +66,29 @@ export function networkFeature(
     onChange: context.wakeReporter,
     onAddressLost,
   });
+  const removals = new AddressRemovals();
+  const repair = (): void => {
+    networkPart.checkSoon();
+    context.wakeReconciler();
+  };
+  const removalWatch = new WakeableLoop({
+    name: 'watching for removed addresses',
+    intervalMs: REMOVAL_CHECK_MS,
+    clock,
+    log,
+    work: () => checkRemovals({ removals, isClusterAddress, repair, report: (event) => outbox.event(event) }),
+  });
   return {
     load: () => networkPart.load(),
-    start: { beforeApply: () => networkChanges.start(), afterApply: () => addressWatch.start() },
-    stop: { loops: () => addressWatch.stop(), afterCommands: () => networkChanges.stop() },
+    start: {
+      beforeApply: () => networkChanges.start(),
+      duringApply: () => removalWatch.start(),
+      afterApply: () => addressWatch.start(),
+    },
+    stop: {
+      loops: () => Promise.all([addressWatch.stop(), removalWatch.stop().then(() => removals.close())]),
+      afterCommands: () => networkChanges.stop(),
+    },
     earlyParts: [new OutboundFilterPart(host.commands, directory)],
     parts: [networkPart, new HairpinPart(host.commands, directory)],
     commands: {

@@ -84,6 +84,11 @@ export class NetworkPart implements MachinePart {
     return this.settled !== null;
   }
 
+  /** Makes the next run check the network, even if the last check was recent. */
+  checkSoon(): void {
+    if (this.settled !== null) this.settled = { ...this.settled, atMs: Number.NEGATIVE_INFINITY };
+  }
+
   async reconcile(document: MachineState | null): Promise<PartResult> {
     const desired = this.desiredNetwork(document);
     if (isNothing(desired) && isSameManaged(this.managed, NOTHING_MANAGED)) return { aim: '', steps: [], failures: [] };

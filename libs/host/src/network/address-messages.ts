@@ -2,6 +2,7 @@ import { endianness } from 'node:os';
 
 /** Message types and attributes of rtnetlink(7). */
 export const RTM_NEWADDR = 20;
+export const RTM_DELADDR = 21;
 export const RTM_GETADDR = 22;
 export const IFA = { address: 1, local: 2, label: 3, cacheInfo: 6, flags: 8 } as const;
 export const AF_INET = 2;
@@ -41,13 +42,13 @@ export function encodeAddressRequest(type: number, flags: number, message: Addre
   return bytes;
 }
 
-/** Decodes a datagram from the kernel. Every message that is not RTM_NEWADDR becomes null. */
-export function decodeAddressMessages(datagram: Uint8Array): (AddressMessage | null)[] {
+/** Decodes a datagram from the kernel. Every message of another type becomes null. */
+export function decodeAddressMessages(datagram: Uint8Array, type = RTM_NEWADDR): (AddressMessage | null)[] {
   const view = viewOf(datagram);
   const messages: (AddressMessage | null)[] = [];
   for (let offset = 0; offset + HEADER_BYTES <= datagram.length;) {
     const length = Math.max(HEADER_BYTES, view.getUint32(offset, IS_LITTLE_ENDIAN));
-    const isAddress = view.getUint16(offset + 4, IS_LITTLE_ENDIAN) === RTM_NEWADDR;
+    const isAddress = view.getUint16(offset + 4, IS_LITTLE_ENDIAN) === type;
     messages.push(isAddress ? decodeBody(datagram.subarray(offset + HEADER_BYTES, offset + length)) : null);
     offset += aligned(length);
   }

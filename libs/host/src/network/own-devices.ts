@@ -50,13 +50,18 @@ export function deviceIndexOf(device: string): number {
   }
 }
 
+/** Maps the index of each device to its name. */
+export function readDeviceNames(): Map<number, string> {
+  const names = readFileSync('/proc/net/dev', 'utf8').match(/[^\s:]+(?=:)/g) ?? [];
+  return new Map(names.map((name) => [deviceIndexOf(name), name]));
+}
+
 /** A label can be any text, such as `eth0web`. Only netlink shows which device such an address is on. */
 function resolveFreeFormLabels(addresses: OwnAddress[]): OwnAddress[] {
   const libc = loadLibc();
   const isLabel = ({ device, mac }: OwnAddress): boolean => mac === null && libc.if_nametoindex(device) === 0;
   if (!addresses.some(isLabel)) return addresses;
-  const names = readFileSync('/proc/net/dev', 'utf8').match(/[^\s:]+(?=:)/g) ?? [];
-  const nameByIndex = new Map(names.map((name) => [libc.if_nametoindex(name), name]));
+  const nameByIndex = readDeviceNames();
   const indexByAddress = readDeviceIndexes();
   return addresses.map((one) => {
     const device = isLabel(one) ? nameByIndex.get(indexByAddress.get(one.address) ?? -1) : undefined;
