@@ -11,6 +11,7 @@ import { install } from './chapters/install.js';
 import { join } from './chapters/join.js';
 import { look } from './chapters/look.js';
 import { managerPair } from './chapters/manager-pair.js';
+import { networkManagers } from './chapters/network-managers.js';
 import { npm } from './chapters/npm.js';
 import { reboot } from './chapters/reboot.js';
 import { remove } from './chapters/remove.js';
@@ -37,6 +38,7 @@ export const CHAPTERS: readonly Chapter[] = [
   remove,
   directorPair,
   managerPair,
+  networkManagers,
   shutdown,
   hosting,
   formerBalancers,

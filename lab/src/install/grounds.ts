@@ -43,6 +43,10 @@ const BESIDE = [
   'dovecot-lmtpd',
   'dovecot-sieve',
   'rspamd',
+  'wireguard-tools',
+  'wireguard-go',
+  'netplan.io',
+  'network-manager',
 ];
 
 type Say = (line: string) => void;
