@@ -48,6 +48,12 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'whole-cluster/guide/two-servers.ts',
   },
   {
+    pattern: /^debian-upgrade\.md: /,
+    count: 10,
+    needs: 'reboots and apt',
+    runBy: 'whole-cluster/trials/debian-upgrade.ts',
+  },
+  {
     pattern: /^disaster-recovery\.md: (apt install|directorate-manager recover) /,
     count: 3,
     needs: 'systemd and apt',

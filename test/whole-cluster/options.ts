@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { ROUTED_PROVIDER } from './routed/scenario.js';
+import { findSuite } from '../../lab/src/install/wishes.js';
 
 export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
        npm run whole-cluster -- --guides [STAGE…] [OPTIONS]
@@ -10,6 +11,7 @@ export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
        npm run chaos -- [--minutes N] [--faults N] [--seed S] [--from N] [--only KIND,…] [OPTIONS]
 
   --guides         follow the guides for two servers, instead of running trials
+  --debian 12|13   the release to install; 12 by default
   --packages DIR   use packages that are already built
   --resume         boot the disks of the last run, instead of installing again
   --keep           leave the machines running at the end, until Ctrl-C`;
@@ -19,6 +21,8 @@ export interface Options {
   readonly trials: readonly string[];
   /** A directory with built packages. If undefined, the packages are built first. */
   readonly packages: string | undefined;
+  /** The code name of the Debian release. */
+  readonly suite: string;
   readonly followsGuides: boolean;
   /** The scenario `routed-provider` has a cluster of its own. */
   readonly isRouted: boolean;
@@ -49,6 +53,7 @@ export function readOptions(args: readonly string[]): Options {
     allowPositionals: true,
     options: {
       guides: flag,
+      debian: text,
       packages: text,
       resume: flag,
       keep: flag,
@@ -68,6 +73,7 @@ export function readOptions(args: readonly string[]): Options {
   return {
     trials: positionals,
     packages: values.packages === undefined ? undefined : resolve(values.packages),
+    suite: findSuite(values.debian ?? '12'),
     followsGuides: values.guides,
     isRouted,
     isResumed: values.resume,

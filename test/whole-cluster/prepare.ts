@@ -16,7 +16,7 @@ import { fetchWordpress } from './guide/wordpress.js';
 import { readOptions } from './options.js';
 
 const args = process.argv.slice(2);
-const grounds = await prepare({ suite: 'bookworm', packages: readOptions(args).packages }, console.log);
+const grounds = await prepare(readOptions(args), console.log);
 await fetchUserModeLinux(new Runner(new LocalPrograms()), join(INSTALL_STATE, '..'));
 await fetchWordpress();
 if (readOptions(args).trials.includes('disaster-recovery')) await findOrInstallWeed();

@@ -18,12 +18,18 @@ export interface Wishes {
   readonly chapters: readonly string[];
 }
 
+/** Returns the code name of a Debian release. */
+export function findSuite(debian: string): string {
+  const suite = new Map<string, string>(Object.entries(SUITES)).get(debian);
+  if (suite === undefined) throw new RangeError(`There is no test for Debian ${debian}.`);
+  return suite;
+}
+
 /** Throws for unknown arguments. */
 export function readWishes(args: readonly string[]): Wishes {
   const options = { debian: { type: 'string', default: '12' }, packages: { type: 'string' } } as const;
   const { values, positionals: chapters } = parseArgs({ args: [...args], options, allowPositionals: true });
   const { debian, packages } = values;
-  const suite = new Map<string, string>(Object.entries(SUITES)).get(debian);
-  if (suite === undefined) throw new Error(`There is no test for Debian ${debian}.`);
+  const suite = findSuite(debian);
   return { debian, suite, packages: packages === undefined ? undefined : resolve(packages), chapters };
 }

@@ -63,7 +63,7 @@ export async function installServer(grounds: Grounds, { name, address }: Host): 
   await machine.run(SLIM_RSPAMD);
   await machine.run(`apt install ./directorate-*.deb ${SERVER_PACKAGES}`);
   await machine.run(
-    'systemctl disable --now etcd mariadb mariadb.socket proftpd knot postfix dovecot rspamd php8.2-fpm',
+    'systemctl disable --now etcd mariadb mariadb.socket proftpd knot postfix dovecot rspamd php$(phpquery -V)-fpm',
   );
   return machine;
 }

@@ -2,6 +2,7 @@ import { selectByName } from '../../units/runner.js';
 import type { Options } from '../options.js';
 import { cables } from './cables.js';
 import { chaos } from './chaos.js';
+import { debianUpgrade } from './debian-upgrade.js';
 import { disasterRecovery } from './disaster-recovery.js';
 import type { Trial } from './experiment.js';
 import { FAULTS } from './faults.js';
@@ -31,17 +32,21 @@ const DEFAULT_TRIALS = [
   fullDisk,
   schedulers,
 ];
-export const TRIALS: readonly Trial[] = [...DEFAULT_TRIALS, storeGaps, chaos, disasterRecovery];
+export const TRIALS: readonly Trial[] = [...DEFAULT_TRIALS, storeGaps, chaos, debianUpgrade, disasterRecovery];
+/** These change the machines for good. */
+const LAST_TRIALS = [debianUpgrade, disasterRecovery];
 
 /**
- * Returns the trials that the options name, in that order, except that the one which erases the cluster comes last.
+ * Returns the trials that the options name, in that order, except that those which upgrade or erase the cluster come last.
  * Throws for an unknown trial or kind of fault.
  */
-export function selectTrials({ trials, chaos: { kinds } }: Options): readonly Trial[] {
+export function selectTrials({ trials, suite, chaos: { kinds } }: Options): readonly Trial[] {
   const unknownKind = kinds.find((kind) => !Object.hasOwn(FAULTS, kind));
   if (unknownKind !== undefined) {
     throw new RangeError(`There is no fault ${unknownKind}. Choose from ${Object.keys(FAULTS).join(', ')}.`);
   }
   const selected = trials.length === 0 ? DEFAULT_TRIALS : selectByName('trial', TRIALS, trials);
-  return selected.toSorted((one, other) => Number(one === disasterRecovery) - Number(other === disasterRecovery));
+  if (selected.includes(debianUpgrade) && suite !== 'bookworm')
+    throw new RangeError('debian-upgrade starts from Debian 12.');
+  return selected.toSorted((one, other) => LAST_TRIALS.indexOf(one) - LAST_TRIALS.indexOf(other));
 }

@@ -10,7 +10,7 @@ import { recordFigure } from './figures.js';
 export const listFailedRequests = ({ page, file }: Impact): string[] =>
   [...page.failures, ...file.failures].map(({ kind, failure }) => `${kind}: ${failure ?? ''}`);
 
-function expectNoFailedRequest(what: string, impact: Impact): void {
+export function expectNoFailedRequest(what: string, impact: Impact): void {
   const failures = listFailedRequests(impact);
   recordFigure('planned-failures', failures.length);
   expect(failures.length === 0, `${what} cost ${failures.length} requests: ${[...new Set(failures)].join('; ')}`);
