@@ -27,6 +27,12 @@ const CASES: Readonly<Record<string, Case>> = {
     now: ['10.0.0.42/24', 'fd00::41/64'],
     moves: { '10.0.0.41': '10.0.0.42' },
   },
+  'a node that has lost its DHCP lease, and has only the overlay, keeps its address': {
+    known: ['203.0.113.5/32', '10.213.74.1/24'],
+    seen: ['dnet0 10.213.74.1/24'],
+    now: ['203.0.113.5/32', '10.213.74.1/24'],
+    isSettled: true,
+  },
   'a machine that moved to another network': {
     known: ['10.0.0.41/24'],
     seen: ['eth0 192.0.2.9/26'],

@@ -1,6 +1,6 @@
 import type { MachineReport } from '#libs/contracts';
 import { isInNetwork, canonicalAddress, familyOf, hostPrefixLength } from '#libs/domain';
-import { isTunnelDevice } from '#libs/net';
+import { isTunnelDevice, OVERLAY_DEVICE } from '#libs/net';
 import ipaddr from 'ipaddr.js';
 import type { MachineAddress } from '../../fleet/machines/machine.js';
 
@@ -85,7 +85,7 @@ function isWorthKnowing(one: MachineAddress, known: readonly MachineAddress[]): 
 /**
  * Updates a node's addresses from its report. A replacement keeps the position of the old address, new addresses are
  * appended, and addresses that are gone for good are removed unless a real server uses them. If the node reports no
- * address of its own, nothing changes.
+ * address of its own outside the overlay, nothing changes.
  */
 export function followAddresses(
   known: readonly MachineAddress[],
@@ -93,7 +93,8 @@ export function followAddresses(
   { reserved, onDevices, served, isSettled }: FollowingTerms,
 ): Followed {
   const own = ownOf(seen, reserved);
-  if (own.length === 0) return { addresses: known, moves: new Map() };
+  const outsideOverlay = seen.filter(({ device }) => device !== OVERLAY_DEVICE);
+  if (ownOf(outsideOverlay, reserved).length === 0) return { addresses: known, moves: new Map() };
   const notOwn = new Set(seen.filter(({ managed }) => managed).map(({ address }) => canonicalAddress(address)));
   const kept = known.filter(({ address }) => !reserved.has(address) && !notOwn.has(address));
   const gone = kept.filter((one) => onDevices.has(one.address) && !isAmong(own, one));
