@@ -40,6 +40,8 @@ export const servedZone = z.object({
 
 export const dnsSection = z.object({
   zones: z.array(servedZone).max(100_000),
+  /** The addresses at which the node must answer, in case a local resolver keeps it from listening on all. */
+  addresses: z.array(ip).max(4096).optional(),
   /** The name servers outside the cluster that may copy the zones. Null if there are none. */
   transfers: z
     .object({

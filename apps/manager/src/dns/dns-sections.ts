@@ -46,7 +46,12 @@ export class DnsSections {
       zones: sites.flatMap((site) => this.zonesBySite.get(site) ?? []),
       transfers: toTransfers(service.spec),
     };
-    return new Map(nodes.map(({ id }) => [id, { dns }]));
+    return new Map(
+      nodes.map(({ id, addresses: own }) => {
+        const addresses = [...new Set([...service.spec.addresses, ...own.map(({ address }) => address)])];
+        return [id, { dns: { ...dns, addresses } }];
+      }),
+    );
   }
 }
 

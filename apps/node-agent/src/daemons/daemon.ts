@@ -1,5 +1,5 @@
 import { messageOf } from '#libs/errors';
-import { type BackgroundProcess, portHolders, ProcessTree, type SitePort } from '#libs/host';
+import { type BackgroundProcess, ProcessTree, type SitePort } from '#libs/host';
 import type { Failure } from '../machine-state/part.js';
 import { Mutex } from '../shared/mutex.js';
 import { rotateIfLarge } from '../shared/rotate-log.js';
@@ -67,7 +67,7 @@ export class Daemon {
     private readonly definition: DaemonDefinition,
   ) {
     const { name, title = name, killsWorkers = false, ports = [], probe } = definition;
-    const { clock, host = { holders: (wanted: readonly number[]) => portHolders(new Set(wanted)) } } = home;
+    const { clock, host } = home;
     this.title = title;
     this.program = new SupervisedProgram(name, {
       ...home,

@@ -1,4 +1,4 @@
-import type { PortHolder, SitePort } from '#libs/host';
+import { type PortHolder, portHolders, type SitePort } from '#libs/host';
 import type { Clock } from '../shared/clock.js';
 
 /** Finding the holder of a port reads the open files of all processes. */
@@ -10,7 +10,7 @@ export class PortConflict {
 
   constructor(
     private readonly port: number,
-    private readonly host: Pick<SitePort, 'holders'>,
+    private readonly host: Pick<SitePort, 'holders'> | undefined,
     private readonly clock: Clock,
   ) {}
 
@@ -18,7 +18,7 @@ export class PortConflict {
   async find(): Promise<string | null> {
     const { clock } = this;
     if (this.known === null || this.known.untilMs <= clock.monotonicMs()) {
-      const [holder] = await this.host.holders([this.port]);
+      const [holder] = await (this.host?.holders([this.port]) ?? portHolders(new Set([this.port])));
       this.known = holder === undefined ? null : { message: describe(holder), untilMs: clock.monotonicMs() + CHECK_MS };
     }
     return this.known?.message ?? null;

@@ -11,6 +11,8 @@ import { until } from '../shared/until.js';
 import { createKnotDaemon, type KnotServerOptions } from './knot-server.js';
 import { KnotTools } from './knot-tools.js';
 import { ServedZones } from './served-zones.js';
+import { ListenAddresses } from './listen-addresses.js';
+import { PortConflict } from '../daemons/port-conflict.js';
 
 export interface DnsPartOptions extends KnotServerOptions {
   /** The addresses on which Knot listens. One of them must include 127.0.0.1. */
@@ -33,19 +35,23 @@ export class DnsPart implements MachinePart {
   readonly name = 'name server';
   private readonly server: Daemon;
   private readonly zones: ServedZones;
+  private readonly listen: ListenAddresses;
   private observed: MachineReport['nameServer'];
   private zonesHash: string | undefined;
   private isDraining = false;
 
   constructor(private readonly options: DnsPartOptions) {
-    const { directory, addresses, port, runner, clock } = options;
-    const listen = addresses.map((address) => `${address}@${port}`);
-    this.server = createKnotDaemon(options);
-    this.zones = new ServedZones({ directory, listen, clock }, new KnotTools(runner, directory));
+    const { directory, host, port, runner, clock } = options;
+    this.listen = new ListenAddresses(options, new PortConflict(port, host, clock));
+    this.server = createKnotDaemon(options, () => this.listen.probeAddress);
+    this.zones = new ServedZones(
+      { directory, listen: () => this.listen.list(), clock },
+      new KnotTools(runner, directory),
+    );
   }
 
-  load(): Promise<void> {
-    return this.server.load();
+  async load(): Promise<void> {
+    await Promise.all([this.server.load(), this.listen.load()]);
   }
 
   report(): Pick<MachineReport, 'nameServer'> {
@@ -80,11 +86,14 @@ export class DnsPart implements MachinePart {
   private async serve(section: DnsSection, steps: string[]): Promise<{ isServing: boolean; fault: string | null }> {
     const { server, zones } = this;
     const { clock } = this.options;
+    if (this.listen.needsRestart(section)) await server.stop();
     const isRunning = await server.isRunning();
     if (!isRunning && (await missingPackagesOf({ knotd: 'knot' })).length > 0)
       return { isServing: false, fault: NOT_INSTALLED };
     // This directory shows a later agent that there is something to remove.
     if (!isRunning) await mkdir(this.options.state, { recursive: true, mode: 0o700 });
+    const conflict = isRunning ? null : await this.listen.choose(section);
+    if (conflict !== null) return { isServing: false, fault: conflict };
     if (await zones.write(section, !this.isDraining)) steps.push('update the DNS zones');
     const [failure] = await server.run();
     if (failure !== undefined) return { isServing: false, fault: failure.message };
@@ -102,6 +111,7 @@ export class DnsPart implements MachinePart {
     await this.server.stop();
     await this.zones.removeAll();
     await rm(this.options.state, { recursive: true });
+    await this.listen.load();
     return ['stop the name server'];
   }
 }

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ulid } from 'ulid';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { DNS_HEALTH, type DnsSection, dnsSection, observedNameServer, type ServedZone } from '#libs/contracts';
 import { computeDelegationSigner, createSigningKey, listAllRecords, readZoneFile } from '#libs/dns';
 import { suspend } from '#libs/testing';
@@ -89,6 +89,23 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
     first.clock.skip(60_000);
     await serve(first, []);
     expect(await first.dig(DNS_HEALTH.name, 'TXT')).toBe('"serving"');
+  });
+
+  it('share their port with a resolver on another address, also after their own addresses have changed', async () => {
+    const node = await NameServerRig.create();
+    const resolver = createServer().listen(node.port, '127.0.0.53');
+    onTestFinished(async () => {
+      resolver.close();
+      await node.close();
+    });
+    await once(resolver, 'listening');
+    // The node does not have the second address, like a director on standby.
+    for (const addresses of [['127.0.0.2', '198.51.100.53'], ['127.0.0.1']]) {
+      await node.apply({ sections: { dns: { zones: [blog], addresses, transfers: null } } });
+      await expect.poll(async () => (await node.reconcile()).nameServer?.isServing, SOON).toBe(true);
+      await node.restartAgent();
+    }
+    expect(await node.dig('blog.example', 'A', '+tcp')).toBe('192.0.2.80');
   });
 
   it('answer by UDP and TCP, follow a change at once, and refuse other names', async () => {

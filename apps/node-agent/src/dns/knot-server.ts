@@ -14,7 +14,7 @@ export interface KnotServerOptions extends DaemonContext {
 
 const QUESTION = { timeout: 1000, tries: 1 };
 
-export function createKnotDaemon(options: KnotServerOptions): Daemon {
+export function createKnotDaemon(options: KnotServerOptions, probeAddress: () => string): Daemon {
   const { state, directory, port } = options;
   const daemon: Daemon = new Daemon(createDaemonHome(state, options), {
     name: 'knot',
@@ -25,8 +25,7 @@ export function createKnotDaemon(options: KnotServerOptions): Daemon {
       return { argv: ['/usr/sbin/knotd', '--config', `${directory}/knot.conf`] };
     },
     stopTimeoutSeconds: 5,
-    ports: [port],
-    probe: { ...COSTLY_RESTART, excusedBy: 'main', ask: () => askKnot(port) },
+    probe: { ...COSTLY_RESTART, excusedBy: 'main', ask: () => askKnot(probeAddress(), port) },
     // Resolvers repeat a question that is lost during the restart, which the next reconciliation completes.
     restartAfterUpdate: () => daemon.stop().then(() => 'restarted'),
   });
@@ -34,9 +33,9 @@ export function createKnotDaemon(options: KnotServerOptions): Daemon {
 }
 
 /** Asks the question of the directors' health checks. A refusal is an answer, too. */
-function askKnot(port: number): Promise<ProbeResult> {
+function askKnot(address: string, port: number): Promise<ProbeResult> {
   const resolver = new Resolver(QUESTION);
-  resolver.setServers([`127.0.0.1:${port}`]);
+  resolver.setServers([`${address}:${port}`]);
   return resolver.resolveTxt(DNS_HEALTH.name).then(
     () => 'answered',
     (error: unknown) =>

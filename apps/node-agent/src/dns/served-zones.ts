@@ -9,7 +9,7 @@ import { ZoneFiles } from './zone-files.js';
 export interface ServedZonesOptions {
   readonly directory: string;
   /** Each as `ADDRESS@PORT`. */
-  readonly listen: readonly string[];
+  readonly listen: () => readonly string[];
   readonly clock: Clock;
 }
 
@@ -25,7 +25,8 @@ const NOT_LOADED = "Knot has not loaded or signed it. The reason is in Knot's lo
 export class ServedZones {
   private readonly files: ZoneFiles;
   private readonly raises: SerialRaises;
-  private last: { readonly section: DnsSection; readonly isReady: boolean } | null = null;
+  private last: { readonly section: DnsSection; readonly isReady: boolean; readonly listen: readonly string[] } | null =
+    null;
   /** An earlier agent can have ended between writing the files and reloading. */
   private isReloadDue = true;
   /** The zones whose files are newer than what Knot has loaded, and those that have not been checked, by domain. */
@@ -49,9 +50,12 @@ export class ServedZones {
 
   /** Writes what has changed since the last call. Returns true if anything has. */
   async write(section: DnsSection, isReady: boolean): Promise<boolean> {
-    const { directory, listen, clock } = this.options;
+    const { directory, clock } = this.options;
+    const listen = this.options.listen();
     const isRetry = this.failed.size > 0 && clock.monotonicMs() >= this.retryAtMs;
-    if (this.last?.section === section && this.last.isReady === isReady && !isRetry) return false;
+    const isSame =
+      this.last?.section === section && this.last.isReady === isReady && this.last.listen.join() === listen.join();
+    if (isSame && !isRetry) return false;
     if (this.last === null) this.checkAgain(section);
     if (isRetry) for (const { zone } of this.failed.values()) await this.files.distrust(zone);
     if (isRetry || this.failed.size === 0) this.retryAtMs = clock.monotonicMs() + RETRY_MS;
@@ -65,7 +69,7 @@ export class ServedZones {
     }
     const isConfigurationNew = await this.files.writeConfiguration(renderKnot(section, { directory, listen, isReady }));
     this.isReloadDue ||= isConfigurationNew;
-    this.last = { section, isReady };
+    this.last = { section, isReady, listen };
     return !isRetry && (isConfigurationNew || changed.length > 0);
   }
 

@@ -29,7 +29,7 @@ const RULES: { readonly [Name in keyof Sections]: Rule<Sections[Name]> } = {
   outsideCopies: drop,
   externalQuotas: drop,
   uploads: keep,
-  dns: ({ zones }) => ({ zones, transfers: null }),
+  dns: ({ zones }, ownAddresses) => ({ zones, addresses: [...ownAddresses], transfers: null }),
   // The node's packet filter keeps mail for other servers in the queue.
   mail: (mail, ownAddresses) => {
     const address = ownAddresses.includes(mail.address) ? mail.address : ownAddresses.find((one) => !one.includes(':'));
