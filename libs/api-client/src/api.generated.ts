@@ -12795,6 +12795,25 @@ export interface components {
             addresses: components["schemas"]["NodeAddressView"][];
             maintenance: boolean;
         };
+        NodePhpView: {
+            /** @example 8.4 */
+            version: string;
+            /**
+             * @description The extensions that this version loads, without those that are built in.
+             * @example [
+             *       "gd",
+             *       "mysqli"
+             *     ]
+             */
+            extensions: string[];
+            /**
+             * @description The Debian packages of extensions that most applications need, and that this version lacks.
+             * @example [
+             *       "php8.4-intl"
+             *     ]
+             */
+            suggestedPackages: string[];
+        };
         /**
          * @description `quarantined`: the node blocked the queue, and cannot communicate with the manager until it is readmitted.
          * @enum {string}
@@ -12880,6 +12899,8 @@ export interface components {
              *     ]
              */
             missingPackages: string[];
+            /** @description The PHP versions of a node that serves sites. Empty for an agent of release 0.3 or earlier. */
+            php: components["schemas"]["NodePhpView"][];
             /** @description `quarantined`: the node blocked the queue, and cannot communicate with the manager until it is readmitted. */
             membership: components["schemas"]["MembershipState"];
             /** @description What the node holds now. Unlike `spec.roles`, this changes with a failover. */
@@ -14801,7 +14822,7 @@ export interface components {
              *       "198.51.100.7"
              *     ]
              */
-            sources?: ("members" | ((string) | string))[];
+            sources?: string[];
             /**
              * @description The rule applies to the nodes with one of these roles. Empty means all nodes. The default is [].
              * @example [
@@ -14824,14 +14845,14 @@ export interface components {
              *       "198.51.100.0/24"
              *     ]
              */
-            panelSources?: ((string) | string)[];
+            panelSources?: string[];
             /**
              * @description Further addresses and networks that count as members, such as a NAT router between nodes. The default is [].
              * @example [
              *       "10.0.0.0/24"
              *     ]
              */
-            memberNetworks?: ((string) | string)[];
+            memberNetworks?: string[];
         };
         HealthCheck: {
             /** @constant */

@@ -68,9 +68,25 @@ export const MAX_LIMIT_HITS = 100;
 
 const limitHit = z.object({ siteId: id, limit: z.enum(SITE_LIMIT_NAMES), at: instant });
 
+/** The extensions that most applications need, each with the end of its package's name, as in `php8.2-mysql`. */
+export const USUAL_PHP_EXTENSIONS: Readonly<Record<string, string>> = {
+  bcmath: 'bcmath',
+  curl: 'curl',
+  gd: 'gd',
+  intl: 'intl',
+  mbstring: 'mbstring',
+  mysqli: 'mysql',
+  sqlite3: 'sqlite3',
+  xml: 'xml',
+  zip: 'zip',
+};
+export const MAX_PHP_EXTENSIONS = 200;
+
 /** What an app server reports about PHP and the limits of sites. */
 export const observedPhp = z.object({
   versions: z.array(phpVersion).max(50),
+  /** The extensions that each version loads, without those that are built in. Absent before release 0.4. */
+  extensions: z.record(phpVersion, z.array(line(40)).max(MAX_PHP_EXTENSIONS)).optional(),
   /** Why the limits on memory, CPU and processes are not enforced. Null if they are, or if no site needs them. */
   unenforcedBecause: line(300).nullable(),
   /** When sites last reached their limits, within the last day. */

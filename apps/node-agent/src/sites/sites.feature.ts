@@ -10,6 +10,7 @@ import { SiteRecords } from './site-records.js';
 import { SitesPart } from './sites.part.js';
 import { WaitingRoom } from './waiting-room.js';
 import { WebServers } from './web-servers.js';
+import { listPhpExtensions } from './php/php-extensions.js';
 
 const OWN_CERTIFICATE_DAYS = 3650;
 
@@ -34,7 +35,7 @@ export async function sitesFeature(context: FeatureContext, stores: StoreStates)
     packages: async ({ sites }) => (sites === undefined ? {} : listNeedsOfSites(sites, await findNewestPhp())),
     packageSets: { sites: async () => listUsualNeeds(await findNewestPhp()) },
     report: ({ document }): Partial<ReturnType<SitesPart['report']>> =>
-      document?.sections?.sites === undefined ? {} : part.report(),
+      document?.sections?.sites === undefined ? {} : withPhpExtensions(part.report()),
     exports: {
       cgroupFilesOf: (user: string) => part.cgroupFilesOf(user),
       restartPhp: () => part.restartPhp(),
@@ -42,6 +43,12 @@ export async function sitesFeature(context: FeatureContext, stores: StoreStates)
       stopServersOnce,
     },
   } satisfies Feature;
+}
+
+function withPhpExtensions({ php, ...report }: ReturnType<SitesPart['report']>): ReturnType<SitesPart['report']> {
+  if (php === undefined) return report;
+  const extensions = Object.fromEntries(php.versions.map((version) => [version, listPhpExtensions(version)]));
+  return { ...report, php: { ...php, extensions } };
 }
 
 async function createSitesPart(context: FeatureContext, stores: StoreStates): Promise<SitesPart> {

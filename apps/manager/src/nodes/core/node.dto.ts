@@ -9,6 +9,7 @@ import { HoldingView } from '../outages/holding.dto.js';
 import { IsRoles } from '../joining/joining.dto.js';
 import { MACHINE_STATES, type MachineState } from '../../fleet/machines/machine.js';
 import { NetworkPortView } from './network-port.dto.js';
+import { NodePhpView } from './node-php.dto.js';
 
 export class NodeSpecChange {
   @ApiPropertyOptional({ enum: MACHINE_ROLES, enumName: 'MachineRole', isArray: true })
@@ -148,6 +149,10 @@ export class NodeStatusView {
   /** The Debian packages that the node's stores, sites and databases need, and that it lacks. */
   @ApiProperty({ type: [String], example: ['php8.2-mysql'] })
   missingPackages!: string[];
+
+  /** The PHP versions of a node that serves sites. Empty for an agent of release 0.3 or earlier. */
+  @ApiProperty({ type: [NodePhpView] })
+  php!: NodePhpView[];
 
   /** `quarantined`: the node blocked the queue, and cannot communicate with the manager until it is readmitted. */
   @ApiProperty({ enum: MACHINE_STATES, enumName: 'MembershipState' })

@@ -5,6 +5,7 @@ import type { MachineStatus } from '../../fleet/observations/observed-status.js'
 import type { Machine } from '../../fleet/machines/machine.js';
 import type { HoldingView } from '../outages/holding.dto.js';
 import type { NodeResourcesView, NodeView } from './node.dto.js';
+import { toNodePhpViews } from './node-php.dto.js';
 
 /** Builds the API view of a node: its configuration and its reported status. */
 export function toNodeView(
@@ -45,6 +46,7 @@ export function toNodeView(
       observedRevision: status.appliedRevision,
       failures: report?.failures ?? [],
       missingPackages: report?.missingPackages ?? [],
+      php: toNodePhpViews(report?.php),
       services: report?.services ?? [],
       schedulers: report?.schedulers ?? [],
       foreignServices: (report?.virtualServices ?? [])

@@ -5,7 +5,7 @@ import type { Feature } from '../../feature.js';
 import { type Needs, neededIf } from '../../machine/missing-packages.js';
 import { UploadsPart } from './uploads.part.js';
 
-const UPLOAD_NEEDS: Needs = { proftpd: 'proftpd-core', '/usr/lib/proftpd/mod_sftp.so': 'proftpd-mod-crypto' };
+export const UPLOAD_NEEDS: Needs = { proftpd: 'proftpd-core', '/usr/lib/proftpd/mod_sftp.so': 'proftpd-mod-crypto' };
 
 /** The SFTP and FTPS servers. */
 export function uploadsFeature(context: FeatureContext) {

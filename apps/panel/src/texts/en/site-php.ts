@@ -69,6 +69,10 @@ export const sitePhp = {
     line: 'Line',
     effects: { exposed: 'Not enforced', closed: 'Closed to everybody', ignored: 'Ignored' },
   },
+  nodePhp: {
+    extensions: (version: string) => `PHP ${version} extensions`,
+    suggested: 'Most applications need more. Run on the node:',
+  },
   missingPackages: {
     title: 'Packages are missing',
     needs: (node: string, packages: string) => `${node} needs ${packages}.`,

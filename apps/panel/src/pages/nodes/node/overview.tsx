@@ -90,6 +90,16 @@ function Facts({ node: { spec, tags, status } }: { node: Node }): ReactElement {
       <Fact term={texts.nodes.kernel}>{status.kernelRelease ?? texts.states.unknown}</Fact>
       <Fact term={texts.nodes.agent}>{status.agentVersion ?? texts.states.unknown}</Fact>
       {status.schedulers.length > 0 && <Fact term={t.schedulers}>{status.schedulers.join(', ')}</Fact>}
+      {status.php.map(({ version, extensions, suggestedPackages }) => (
+        <Fact key={version} term={texts.nodePhp.extensions(version)}>
+          {extensions.join(', ')}
+          {suggestedPackages.length > 0 && (
+            <p>
+              {texts.nodePhp.suggested} <code>{`apt install ${suggestedPackages.join(' ')}`}</code>
+            </p>
+          )}
+        </Fact>
+      ))}
       {status.joinedAt !== null && (
         <Fact term={t.joined}>
           <ExactTime at={status.joinedAt} />
