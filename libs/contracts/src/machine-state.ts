@@ -95,6 +95,8 @@ export const realServerPreparation = z.discriminatedUnion('method', [
     port,
     protocol: z.enum(['tcp', 'udp', 'sctp']).nullable(),
     directorIp: ip,
+    /** The other directors that check this server. Replies to them must not depend on `directorIp`. */
+    checkedBy: z.array(ip).max(4096).optional(),
   }),
 ]);
 

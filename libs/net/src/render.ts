@@ -13,7 +13,7 @@ function renderRule(verb: 'add' | 'del', rule: PolicyRule): string[] {
     ...(rule.to === undefined ? [] : ['to', rule.to.address]),
     ...(rule.protocol === null ? [] : ['ipproto', rule.protocol]),
     ...(rule.port === 0 ? [] : ['sport', String(rule.port)]),
-    ...(rule.to === undefined ? [] : ['dport', String(rule.to.port)]),
+    ...(rule.to === undefined || rule.to.port === 0 ? [] : ['dport', String(rule.to.port)]),
     'lookup', String(rule.table), 'priority', String(rule.priority),
     ...(verb === 'add' ? AS_KERNEL : []),
   ]; // prettier-ignore

@@ -69,12 +69,15 @@ export function returnRoutes(
   const tables = tablesFor(directors);
   const rules = new Map<string, PolicyRule>();
   const add = (rule: PolicyRule): unknown => rules.set(ruleText(rule), rule);
-  for (const { address, port, protocol, directorIp } of preparations) {
+  for (const { address, port, protocol, directorIp, checkedBy = [] } of preparations) {
     const table = tables.get(canonicalAddress(directorIp));
     if (table === undefined) continue;
     const from = canonicalAddress(address);
     if (port === 0 && desired.manager !== undefined) waysToManager(from, desired.manager).forEach(add);
-    add({ family: familyOf(from), priority: RULE_PRIORITY, from, protocol, port, table });
+    const replies = { family: familyOf(from), from, protocol, port };
+    for (const checker of checkedBy.map(canonicalAddress))
+      add({ ...replies, priority: MAIN_RULE_PRIORITY, table: MAIN_TABLE, to: { address: checker, port: 0 } });
+    add({ ...replies, priority: RULE_PRIORITY, table });
   }
   return {
     routes: [...tables].map(([via, table]) => ({ family: familyOf(via), table, via, device: deviceTowards(via) })),

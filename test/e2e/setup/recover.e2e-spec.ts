@@ -4,7 +4,7 @@ import { mkdtemp, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { unwrap } from '#libs/api-client';
 import { MANAGER_BACKUP_FILE, MANAGER_REPOSITORY, type RecoveryKit } from '#libs/contracts';
 import { ownerOf, parseSettings, ResticProgram } from '#libs/installation';
@@ -163,6 +163,24 @@ describe('a recovery that cannot begin leaves the host empty', { timeout: 180_00
     await expect(recover(request(ALL_FLAGS, { site: lost.site }))).rejects.toThrow('already manages a cluster');
     expect(await query(lost, 'SELECT name FROM site')).toHaveLength(3);
   });
+});
+
+it('recovers all IPv4 services onto the one address of a host', { timeout: 180_000 }, async () => {
+  const single = await install();
+  onTestFinished(() => single.stop());
+  const flags = ALL_FLAGS.map((flag) => flag.replace(/=192\.0\.2\.\d+$/, `=${HOST}`));
+  await recoverManager(request(flags, { site: single.site }));
+  await setUpQuietly(single.site, { quorumIp: HOST });
+  expect(await query(single, `SELECT address, node_id IS NOT NULL FROM address WHERE family = 'ipv4'`)).toEqual([
+    HOST,
+    true,
+  ]);
+  expect(await query(single, 'SELECT DISTINCT virtual_ip FROM site')).toEqual([HOST]);
+  expect(await query(single, 'SELECT spec FROM mail_service UNION ALL SELECT spec FROM dns_service')).toMatchObject([
+    { address: HOST, prefixLength: null },
+    { addresses: [HOST] },
+  ]);
+  expect(await query(single, `SELECT name FROM virtual_service WHERE name ~ '^(web|dns|sftp)-'`)).toEqual([]);
 });
 
 describe('the recovery of the manager', { timeout: 180_000 }, () => {

@@ -118,7 +118,12 @@ async function makePlan(
   const { quorumIp } = await decideCluster(answers, {}, quorumIpCandidates(own, new Set()), terminal);
   const moves = isRehearsal
     ? new Map<string, string>()
-    : await decideAddresses(cluster, options.addresses, own, terminal);
+    : await decideAddresses(
+        cluster,
+        options.addresses,
+        own.toSorted((one, other) => Number(other.address === quorumIp) - Number(one.address === quorumIp)),
+        terminal,
+      );
   return { cluster, moves, quorumIp, isRehearsal };
 }
 

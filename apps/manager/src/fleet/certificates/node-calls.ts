@@ -16,8 +16,10 @@ export interface NodeRequest {
   readonly longestAnswer: number;
 }
 
+type CalledNode = Pick<Machine, 'id' | 'agentPort'> & { readonly addresses: readonly { readonly address: string }[] };
+
 /** Tries the node's addresses in order, and returns the first successful answer. Otherwise rejects with the reason. */
-export type CallNode = (machine: Machine, request: NodeRequest) => Promise<unknown>;
+export type CallNode = (machine: CalledNode, request: NodeRequest) => Promise<unknown>;
 
 const CONNECT_MS = 4000;
 

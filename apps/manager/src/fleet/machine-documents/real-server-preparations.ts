@@ -2,7 +2,7 @@ import { isIPv6 } from 'node:net';
 import type { RealServerPreparation } from '#libs/contracts';
 import { canonicalAddress, type ForwardingMethod, isInNetwork, type Tunnel, virtualAddressesOf } from '#libs/domain';
 import { familyOfKey } from '#libs/ipvs';
-import { activeDirectorOfService, directorIpFor, directorsForAddress } from './active-director.js';
+import { activeDirectorOfService, directorIpFor, directorsForAddress, directorsOf } from './active-director.js';
 import type { ClusterView, ViewedMachine, ViewedVirtualService } from './cluster-view.js';
 import { findProvider } from './routed-addresses.js';
 
@@ -94,15 +94,26 @@ export class Preparations {
     const isItself = director.id === machine.id;
     if (isItself && (method === 'masquerading' || !this.isShared(service))) return [];
     const { view } = this;
+    const isAtNodeAddress =
+      view.nodeAddresses?.some((one) => virtualAddressesOf(service).includes(one.address)) === true;
+    // An undo can bring such a server back. Its node must never get the address of another node.
+    if (isAtNodeAddress && method !== 'masquerading') return [];
     if (method === 'direct-routing') return virtualIpsOf(service, view).map((virtualIp) => ({ method, virtualIp }));
     if (method === 'tunneling') {
       return virtualIpsOf(service, view).map((virtualIp) => ({ method, virtualIp, ...encapsulationOf(tunnel) }));
     }
     const directorIp =
       this.movingNextHop(service, machine, address) ?? directorIpFor(address, director, view.virtualIps);
+    const checkedBy = isAtNodeAddress ? this.listCheckers(address, [director, machine]) : [];
     return directorIp === null
       ? []
-      : answeringPorts(service, port).map((answering) => ({ method, address, ...answering, directorIp }));
+      : answeringPorts(service, port).map((answering) => ({
+          method,
+          address,
+          ...answering,
+          directorIp,
+          ...(checkedBy.length > 0 && { checkedBy }),
+        }));
   }
 
   /**
@@ -132,6 +143,17 @@ export class Preparations {
     return machines
       .filter(({ id }) => quorumCarrierIds.includes(id) || sections?.get(id)?.['managerPair'] !== undefined)
       .flatMap(({ id }) => this.ofServer({ ...server, nodeId: id }) ?? []);
+  }
+
+  /** Lists the addresses from which further directors check a real server, for any of their services. */
+  private listCheckers(server: string, except: readonly ViewedMachine[]): string[] {
+    const { view } = this;
+    const services = view.virtualServices.filter(({ realServers }) =>
+      realServers.some(({ address }) => address === server),
+    );
+    return [...new Set(services.flatMap((service) => directorsOf(service, view)))]
+      .filter((director) => !except.includes(director))
+      .flatMap((director) => directorIpFor(server, director, view.virtualIps) ?? []);
   }
 
   private isShared(service: ViewedVirtualService): boolean {

@@ -7,6 +7,7 @@ import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { findAddressUser } from './address-users.js';
 import { AddressEntity } from './address.entity.js';
 import { addressInUse } from './taken.js';
+import { replaceAddress } from './replace-address.js';
 
 /** Checks that the address is the node's own, and returns its prefix length. `at` is the JSON Pointer to the spec. */
 export async function checkNodeAddress(
@@ -29,9 +30,34 @@ export async function checkNodeAddress(
   return own.prefixLength;
 }
 
-/** Deletes the unused addresses of a node that is being removed. The others wait for a node that replaces it. */
+/**
+ * Deletes an address at which no node can answer any more. If something has no other address, it stays until the admin
+ * moves that, or names a node that has the address.
+ */
+export async function releaseLostAddress(tx: EntityManager, address: string): Promise<void> {
+  await tx.query(
+    `UPDATE dns_service SET revision = revision + 1, spec = jsonb_set(spec, '{addresses}', (spec->'addresses') - $1::text)
+     WHERE spec->'addresses' ? $1 AND jsonb_array_length(spec->'addresses') > 1`,
+    [address],
+  );
+  if ((await findAddressUser(tx, address)) === null)
+    await tx.query('DELETE FROM address WHERE address = $1', [address]);
+}
+
+/** For a node that is being removed. IPv6 goes first, so that a DNS service with only these keeps its IPv4 address. */
 export async function releaseNodeAddresses(tx: EntityManager, nodeId: string): Promise<void> {
-  for (const { id, address } of await tx.findBy(AddressEntity, { nodeId })) {
-    if ((await findAddressUser(tx, address)) === null) await tx.delete(AddressEntity, { id });
+  for (const { address } of await tx.find(AddressEntity, { where: { nodeId }, order: { family: 'DESC' } }))
+    await releaseLostAddress(tx, address);
+}
+
+/** Moves the services at a node's own addresses to the addresses that have replaced them on that node. */
+export async function followNodeAddresses(
+  tx: EntityManager,
+  { id: nodeId, addresses }: Machine,
+  moves: ReadonlyMap<string, string>,
+): Promise<void> {
+  for (const { address } of await tx.findBy(AddressEntity, { nodeId })) {
+    const successor = addresses.find((one) => one.address === moves.get(address));
+    if (successor !== undefined) await replaceAddress(tx, address, { ...successor, nodeId });
   }
 }

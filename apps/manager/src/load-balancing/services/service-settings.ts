@@ -30,6 +30,7 @@ import {
   type VirtualServiceSpecPatch,
 } from './virtual-service.dto.js';
 import { VirtualServiceEntity } from './virtual-service.entity.js';
+import { findNodeAddressFaults } from './node-address-rules.js';
 
 /** Computes the effective settings of a service from its own settings and its policy. */
 @Injectable()
@@ -95,6 +96,9 @@ export class ServiceSettings {
     const machines = await this.machines.list(tx);
     assertSupported(toIpvsService(service, servers), directorIds, machines, rebase);
     if (service.kind === 'ports') assertMarkable(directorIds, machines);
+    const faults = await findNodeAddressFaults(tx, { service, servers }, machines);
+    if (faults.length > 0)
+      throw invalidInput(faults.map((one) => ({ ...one, pointer: rebase?.(one.pointer) ?? one.pointer })));
     const own = virtualAddressesOf(namedService(service));
     if (own.length === 0 || directorIds === null) return;
     const others = await servicesAt(tx, own);

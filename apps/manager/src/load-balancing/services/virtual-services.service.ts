@@ -80,7 +80,7 @@ export class VirtualServicesService {
         const key = keyOf(draft);
         await this.virtualIps.assertAllUsable(tx, draft, input.createAddress ?? false);
         const at = (index: number): string => `/realServers/${index}`;
-        const servers = await this.servers.make(tx, { id, key, policyId: draft.policyId }, input.realServers ?? [], at);
+        const servers = await this.servers.make(tx, { ...draft, id, key }, input.realServers ?? [], at);
         assertSound(toIpvsService(draft, servers), draft);
         await this.settings.assertServable(tx, draft, servers);
         const object = await tx.save(service);

@@ -88,6 +88,8 @@ function describeTrouble(node: ReportingNode, { id, spec }: MailServiceEntity, w
   if (report === null) return silence;
   if (!roles.includes('app-server')) return `${name} also needs the role app-server.`;
   if (!supportsSection(node, 'mail')) return `The agent on ${name} is too old for mail: update it.`;
+  if (spec.prefixLength === null && !report.addresses.some(({ address }) => address === spec.address))
+    return `${name} cannot run the service at ${spec.address}, which is another node's own address. Give the service a free address.`;
   const { state, detail } = report.mailServer ?? { state: 'starting', detail: 'It has no mail configuration yet.' };
   if (state === 'failed' || state === 'starting') return `${name}: ${detail}`;
   const role = report.writerRoles?.find((one) => one.id === id);

@@ -12,11 +12,14 @@ import { StoreEntity } from '../../storage/model/store.entity.js';
 import { conditionOf, type StoreCondition } from '../../storage/stores/store-status.js';
 import { judgeUploadServers } from '../../sites/uploads/upload-condition.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
+import { readNodeAddresses } from '../../load-balancing/addresses/read-addresses.js';
 
-type Site = Pick<SiteEntity, 'id' | 'name' | 'state' | 'storeId' | 'createdAt'> & { readonly domain: string | null };
+type Site = Pick<SiteEntity, 'id' | 'name' | 'state' | 'storeId' | 'createdAt' | 'virtualIp'> & {
+  readonly domain: string | null;
+};
 
-const ACTIVE_SITES = `SELECT id, name, state, store_id AS "storeId", created_at AS "createdAt", domains[1] AS domain
-  FROM site WHERE state = 'active' ORDER BY id`;
+const ACTIVE_SITES = `SELECT id, name, state, store_id AS "storeId", created_at AS "createdAt", domains[1] AS domain,
+  virtual_ip AS "virtualIp" FROM site WHERE state = 'active' ORDER BY id`;
 
 const isRecent = ({ createdAt }: { readonly createdAt: Date }, now: Date): boolean =>
   now.getTime() - createdAt.getTime() < APPLY_PATIENCE_MS;
@@ -30,7 +33,7 @@ export async function readHostingConditions(
 ): Promise<{ storage: Condition[]; sites: Condition[] }> {
   const stores = (await readEntities(tx, StoreEntity, 'ORDER BY id')).filter(({ id }) => !leftOutIds.has(id));
   const sites = (await preparedRows<Site>(tx, ACTIVE_SITES)).filter(({ storeId }) => !leftOutIds.has(storeId));
-  const served = new ServedSites(nodes);
+  const served = new ServedSites(nodes, await readNodeAddresses(tx));
   return {
     storage: stores.flatMap((store) => judgeStore(store.name, conditionOf(store, nodes), isRecent(store, now)) ?? []),
     sites: sites.flatMap(

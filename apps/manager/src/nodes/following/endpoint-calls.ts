@@ -61,6 +61,8 @@ export class EndpointCalls extends BackgroundLoop {
     const cluster = await readCluster(this.transactor.reader);
     const endpoints = this.endpoints.listEndpoints(cluster);
     const request = { path: MEMBER_PATHS.managerMoved, body: endpoints, limitMs: CALL_MS, longestAnswer: 10_000 };
+    // If the manager's host has a new address, so has its agent, which could not report that yet.
+    const ownHost = cluster.quorumIp === null ? [] : [{ address: cluster.quorumIp }];
     const call = await this.calls.prepare();
     const members = (await this.machines.list()).filter(({ state }) => state === 'member');
     await Promise.all(
@@ -72,7 +74,7 @@ export class EndpointCalls extends BackgroundLoop {
         if (redisHash !== null)
           for (const { address } of addresses) sendKnock(address, agentPort, deriveKnockToken(redisHash));
         try {
-          await call(machine, request);
+          await call({ ...machine, addresses: [...machine.addresses, ...ownHost] }, request);
           this.notified.add(command.id);
           this.logger.log(`Sent the manager's address to ${machine.name}`);
         } catch (error) {

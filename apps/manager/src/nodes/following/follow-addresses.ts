@@ -15,7 +15,7 @@ export interface FollowingTerms {
    * address, such as that of a NAT router, is always kept.
    */
   readonly onDevices: ReadonlySet<string>;
-  /** Addresses of this node that real servers use. */
+  /** Addresses of this node that real servers use, or at which services are offered. */
   readonly served: ReadonlySet<string>;
   /** The node has reported the same addresses for a while, so a missing address is not expected to come back. */
   readonly isSettled: boolean;

@@ -15,6 +15,7 @@ import type { Machine, MachineChange } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { followAddresses, type Followed } from './follow-addresses.js';
 import { moveMentions, moveServers } from './moved-addresses.js';
+import { followNodeAddresses } from '../../load-balancing/addresses/node-addresses.js';
 
 /** How long a node's reports must stay the same before a missing address counts as gone for good. */
 const SETTLED_MS = 30_000;
@@ -103,6 +104,7 @@ export class MachineFollower implements OnModuleInit, OnApplicationShutdown {
         if (difference === null) return { subject, before: null, after: null, object: before };
         const object = await this.machines.change(tx, machineId, difference.change);
         await moveServers(tx, machineId, difference.moves);
+        await followNodeAddresses(tx, object, difference.moves);
         await moveMentions(tx, difference.moves);
         return { subject, before: audited(before), after: audited(object), object };
       },
@@ -120,9 +122,11 @@ export class MachineFollower implements OnModuleInit, OnApplicationShutdown {
     isSettled: boolean,
   ): Promise<Difference | null> {
     const virtualIps = await readAddresses(tx, 'virtual-ip');
-    const servers = await rowsOf<{ address: string }>(tx, 'SELECT address FROM real_server WHERE node_id = $1', [
-      machine.id,
-    ]);
+    const servers = await rowsOf<{ address: string }>(
+      tx,
+      'SELECT address FROM real_server WHERE node_id = $1 UNION SELECT address FROM address WHERE node_id = $1',
+      [machine.id],
+    );
     const followed = followAddresses(machine.addresses, report.addresses, {
       reserved: new Set(virtualIps.map(({ address }) => address)),
       onDevices: onDevicesOf(machine),

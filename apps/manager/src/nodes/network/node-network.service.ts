@@ -86,12 +86,18 @@ export class NodeNetwork {
     id: string,
     { addAddresses = [], removeAddresses = [] }: NetworkChange,
   ): Promise<void> {
-    const { machines, virtualIps, quorumIp } = await this.cluster.context(this.transactor.reader);
+    const { machines, virtualIps, nodeAddresses = [], quorumIp } = await this.cluster.context(this.transactor.reader);
     const held = this.observations.everyReport().flatMap(({ addresses }) => addresses.filter(({ managed }) => managed));
     const cluster = {
       name: 'the cluster',
       addresses: [...virtualIps, ...held, ...(quorumIp === null ? [] : [quorumIp])],
     };
+    const served = nodeAddresses.find(({ address }) => removeAddresses.map(canonicalAddress).includes(address));
+    // With a replacement, the services follow the node to its new address.
+    if (served !== undefined && addAddresses.length === 0)
+      throw new DomainError('address-in-use', `Services are offered at ${served.address}.`, {
+        hint: "Remove it from the cluster's addresses first.",
+      });
     const others = machines.filter((machine) => machine.id !== id);
     for (const text of [...addAddresses.map(({ address }) => address), ...removeAddresses]) {
       const owners = removeAddresses.includes(text) ? [cluster] : [cluster, ...others];

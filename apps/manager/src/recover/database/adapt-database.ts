@@ -30,7 +30,7 @@ export function adaptDatabase(
     await tx.query('UPDATE cluster SET is_rehearsal = $1', [isRehearsal]);
     await endUnfinishedWork(tx);
     await replaceNodes(tx, { id: host.nodeId, addresses: [quorumIp, ...host.addresses.map(({ address }) => address)] });
-    await moveAddresses(tx, plan, host.addresses);
+    await moveAddresses(tx, plan, host);
     // The backups may have moved, or have new credentials, since this one was made.
     await writeBackupLocation(tx, new SecretCipher(config), kit.location);
     await new AuditService(new Transactor(tx.dataSource), new SystemClock()).append(tx, {

@@ -7,19 +7,29 @@ import { toNameSuffix } from '../../sites/core/site-services.js';
 import type { RecoveryPlan } from '../plan/describe-plan.js';
 import type { AddressMoves } from '../plan/new-addresses.js';
 import { listZoneAddresses, replaceRecordAddresses } from '../plan/zone-addresses.js';
+import { replaceAddress } from '../../load-balancing/addresses/replace-address.js';
+import { releaseLostAddress } from '../../load-balancing/addresses/node-addresses.js';
 
-/** Replaces addresses wherever the configuration has them. `own` are the addresses of this host. */
+/** Replaces addresses wherever the configuration has them. An address of this host becomes a node address. */
 export async function moveAddresses(
   tx: EntityManager,
-  { cluster, moves }: RecoveryPlan,
-  own: readonly MachineAddress[],
+  { cluster, moves, isRehearsal }: RecoveryPlan,
+  { nodeId, addresses: own }: { readonly nodeId: string; readonly addresses: readonly MachineAddress[] },
 ): Promise<void> {
-  for (const { address: from } of cluster.addresses) {
-    const to = moves.get(from) ?? from;
+  for (const { address: from, use } of cluster.addresses) {
+    const address = moves.get(from) ?? from;
+    const isOwn = own.some((one) => one.address === address) || (isRehearsal && use === 'node address');
+    if (use === 'node address' && !isOwn) {
+      // This host has no address of that IP version.
+      await releaseLostAddress(tx, from);
+      continue;
+    }
+    if (isOwn) await serveDirectly(tx, from);
     // The prefix length can differ also for an address that stays.
-    await moveServiceAddress(tx, from, to, networkOf(to, own)?.prefixLength ?? hostPrefixLength(familyOf(to)));
+    const prefixLength = networkOf(address, own)?.prefixLength ?? hostPrefixLength(familyOf(address));
+    await replaceAddress(tx, from, { address, prefixLength, nodeId: isOwn ? nodeId : null });
+    if (address !== from) await dropPublicAddress(tx, address);
   }
-  for (const [from, to] of moves) if (from !== to) await movePublication(tx, from, to);
   // The director then checks that no other host has an address before it assigns it.
   await tx.query(
     `INSERT INTO unasked_address SELECT id FROM address WHERE purpose = 'virtual-ip' ON CONFLICT DO NOTHING`,
@@ -38,34 +48,24 @@ export async function moveAddresses(
   await tx.query('UPDATE site_stamp SET stamp = DEFAULT');
 }
 
-/** This is one statement, because a virtual service must always refer to an existing address. */
-async function moveServiceAddress(tx: EntityManager, from: string, to: string, prefixLength: number): Promise<void> {
+/** This host answers at its own address without a virtual service, unless that leads to other hosts or ports. */
+async function serveDirectly(tx: EntityManager, address: string): Promise<void> {
+  const servers = 'virtual_service_id = service.id AND service.address = $1';
   await tx.query(
-    `WITH services AS (
-       UPDATE virtual_service SET address = CASE address WHEN $1 THEN $2 ELSE address END,
-         addresses = array_replace(addresses, $1, $2)
-       WHERE address = $1 OR $1 = ANY (addresses)
-     ), sites AS (
-       UPDATE site SET virtual_ip = $2, revision = revision + 1 WHERE virtual_ip = $1
-     ), name_servers AS (
-       UPDATE dns_service SET revision = revision + 1, spec = jsonb_set(spec, '{addresses}',
-         to_jsonb(array_replace(ARRAY(SELECT jsonb_array_elements_text(spec->'addresses')), $1, $2)))
-       WHERE spec->'addresses' ? $1
-     ), mail AS (
-       UPDATE mail_service SET revision = revision + 1,
-         spec = spec || jsonb_build_object('address', $2::text, 'prefixLength', $3::int)
-       WHERE spec->>'address' = $1
-     )
-     UPDATE address SET address = $2, prefix_length = $3, revision = revision + 1 WHERE address = $1`,
-    [from, to, prefixLength],
+    `DELETE FROM real_server server USING virtual_service service
+     WHERE ${servers} AND node_id IS NOT NULL AND server.port IN (0, service.port)`,
+    [address],
+  );
+  await tx.query(
+    `DELETE FROM virtual_service service WHERE address = $1 AND NOT EXISTS (SELECT FROM real_server WHERE ${servers})`,
+    [address],
   );
 }
 
-/** A pair stays together. A public address is dropped, because it leads to the address that was lost. */
-async function movePublication(tx: EntityManager, from: string, to: string): Promise<void> {
-  await tx.query('UPDATE address SET paired_with = $2 WHERE paired_with = $1', [from, to]);
-  await tx.query('UPDATE address SET public_address = NULL WHERE address = $1', [to]);
-  await tx.query(`UPDATE mail_service SET spec = spec - 'publicAddress' WHERE spec->>'address' = $1`, [to]);
+/** A public address leads to the address that was lost. */
+async function dropPublicAddress(tx: EntityManager, address: string): Promise<void> {
+  await tx.query('UPDATE address SET public_address = NULL WHERE address = $1', [address]);
+  await tx.query(`UPDATE mail_service SET spec = spec - 'publicAddress' WHERE spec->>'address' = $1`, [address]);
 }
 
 /** The services that the manager created are named after their address, such as `web-192-0-2-80`. */

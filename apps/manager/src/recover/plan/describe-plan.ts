@@ -26,7 +26,8 @@ export function describePlan({ cluster, moves, quorumIp, isRehearsal }: Recovery
   ];
   const uses = new Map(cluster.addresses.map(({ address, use }) => [address, use]));
   const describeAddress = (address: string): string => {
-    const outcome = moves.has(address) ? `becomes ${moves.get(address)}` : 'stays';
+    const unmoved = uses.get(address) === 'node address' ? 'stays only if this host has it' : 'stays';
+    const outcome = moves.has(address) ? `becomes ${moves.get(address)}` : unmoved;
     return `Address       ${address} (${uses.get(address) ?? 'in DNS records'}) ${outcome}`;
   };
   return [

@@ -15,7 +15,7 @@ interface LostNode {
 /** An address at which clients reach the cluster. */
 export interface ServiceAddress {
   readonly address: string;
-  readonly use: 'virtual IP' | 'mail address';
+  readonly use: 'virtual IP' | 'node address' | 'mail address';
   /** Whether an address provider can route it to a host in any network. */
   readonly isRouted?: boolean;
 }
@@ -80,8 +80,10 @@ export async function readLostCluster(tx: EntityManager): Promise<LostCluster> {
       tx,
       await rowsOf(
         tx,
-        `SELECT address, 'virtual IP' AS use FROM address WHERE purpose = 'virtual-ip'
-       UNION SELECT spec->>'address', 'mail address' FROM mail_service ORDER BY use DESC, address`,
+        `SELECT address, CASE WHEN node_id IS NULL THEN 'virtual IP' ELSE 'node address' END AS use
+       FROM address WHERE purpose = 'virtual-ip'
+       UNION SELECT spec->>'address', 'mail address' FROM mail_service
+       WHERE spec->>'address' NOT IN (SELECT address FROM address WHERE node_id IS NOT NULL) ORDER BY use DESC, address`,
       ),
     ),
     zones: await rowsOf(tx, `SELECT id, name, spec->'records' AS records FROM site_object WHERE kind = 'dns-zone'`),

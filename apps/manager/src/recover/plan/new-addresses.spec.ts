@@ -32,15 +32,25 @@ describe(decideAddresses.name, () => {
       '192.0.2.80=192.0.2.80, 192.0.2.25 = 10.0.0.25',
       { '192.0.2.25': '10.0.0.25' },
     ],
+    ['keeps an address that is now that of the host', '192.0.2.80', '', {}],
+    [
+      "lets services share the host's address",
+      '10.0.0.2',
+      '192.0.2.80=10.0.0.2,192.0.2.25=10.0.0.2',
+      { '192.0.2.80': '10.0.0.2', '192.0.2.25': '10.0.0.2' },
+    ],
     ['replaces an address that only a zone has', '192.0.2.2', '203.0.113.7=192.0.2.2', { '203.0.113.7': '192.0.2.2' }],
   ])('%s', async (_name, host, flag, expected) => {
     expect(await decide(host, flag)).toEqual(expected);
   });
 
   it.each([
-    ['192.0.2.80', '', 'needs a free address in its network for each of these: the virtual IP 192.0.2.80.'],
+    [
+      '10.0.0.2',
+      '192.0.2.25=10.0.0.25',
+      'needs a free address in its network for each of these: the virtual IP 192.0.2.80.',
+    ],
     ['192.0.2.2', '192.0.2.8=192.0.2.9', 'No service and no DNS record'],
-    ['192.0.2.2', '192.0.2.80=192.0.2.2', 'is the address of this host'],
     ['192.0.2.2', '192.0.2.80=192.0.2.25', 'belongs to another service'],
     ['192.0.2.2', '192.0.2.80=192.0.2.9,192.0.2.25=192.0.2.9', 'belongs to another service'],
     ['192.0.2.2', '192.0.2.80=192.0.2.255', 'is a reserved address'],

@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { canonicalAddress, reservedPlaceOf, unusableBecause } from '#libs/domain';
+import { canonicalAddress, isPrivateAddress, reservedPlaceOf, unusableBecause } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import type { MachineAddress } from '../../fleet/machines/machine.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
@@ -12,7 +12,8 @@ export type AddressMoves = ReadonlyMap<string, string>;
 
 /**
  * Decides on the address of each service. An address stays if it is in a network of this host. Any other one needs a
- * decision of the admin, who may also keep a virtual IP because the provider routes it to this host.
+ * decision of the admin, who may also keep a virtual IP because the provider routes it to this host, or use this host's
+ * own address. A node address becomes the first one in `own` of its IP version, and a public one if there is any.
  */
 export async function decideAddresses(
   cluster: Pick<LostCluster, 'addresses' | 'zones'>,
@@ -22,11 +23,15 @@ export async function decideAddresses(
 ): Promise<AddressMoves> {
   assertKnown(cluster, given);
   const moves = new Map(given);
+  for (const { address, use } of cluster.addresses) {
+    if (use === 'node address' && !moves.has(address)) moves.set(address, chooseSuccessor(address, own));
+  }
   const isUsable = (service: ServiceAddress): boolean =>
     networkOf(service.address, own) !== undefined && findFault(service, service.address, own) === null;
   const undecided = cluster.addresses.filter((service) => !moves.has(service.address) && !isUsable(service));
   const networks = own.map(({ address, prefixLength }) => `${address}/${prefixLength}`).join(', ');
-  const keeping = 'To keep a virtual IP that is routed to this host, give its old address again.';
+  const keeping =
+    'To keep a virtual IP that is routed to this host, give its old address again. Services can also share an address of this host, which cannot fail over.';
   if (undecided.length > 0) {
     const names = undecided.map(({ use, address }) => `the ${use} ${address}`).join(', ');
     const message = `This host (${networks}) needs a free address in its network for each of these: ${names}.`;
@@ -38,13 +43,23 @@ export async function decideAddresses(
   const taken = new Set(cluster.addresses.map(({ address }) => address));
   for (const service of cluster.addresses) {
     const address = moves.get(service.address) ?? service.address;
-    const isTaken = address !== service.address && taken.has(address);
+    const isShared = isAmong(own, address) && (moves.get(address) ?? address) === address;
+    const isTaken = address !== service.address && taken.has(address) && !isShared;
     const fault = isTaken ? 'belongs to another service' : findFault(service, address, own);
     if (fault !== null)
       throw new DomainError('invalid-input', `${address} cannot be the new ${service.use}, because it ${fault}.`);
     taken.add(address);
   }
   return new Map([...moves].filter(([from, to]) => from !== to));
+}
+
+const isAmong = (own: readonly MachineAddress[], address: string): boolean =>
+  own.some((one) => one.address === address);
+
+function chooseSuccessor(former: string, own: readonly MachineAddress[]): string {
+  if (isAmong(own, former)) return former;
+  const ofFamily = own.map(({ address }) => address).filter((address) => isIP(address) === isIP(former));
+  return ofFamily.find((address) => !isPrivateAddress(address)) ?? ofFamily[0] ?? former;
 }
 
 function assertKnown({ addresses, zones }: Pick<LostCluster, 'addresses' | 'zones'>, given: AddressMoves): void {
@@ -59,7 +74,8 @@ function assertKnown({ addresses, zones }: Pick<LostCluster, 'addresses' | 'zone
 
 function findFault(service: ServiceAddress, address: string, own: readonly MachineAddress[]): string | null {
   if (isIP(address) !== isIP(service.address)) return `is not an IPv${isIP(service.address)} address`;
-  if (own.some((one) => one.address === address)) return 'is the address of this host, and a service needs its own';
+  if (isAmong(own, address)) return null;
+  if (service.use === 'node address') return address === service.address ? null : 'is not an address of this host';
   const network = networkOf(address, own);
   const isReserved = network !== undefined && reservedPlaceOf(address, network.prefixLength) !== null;
   if (isReserved || unusableBecause(address) !== null) return 'is a reserved address';

@@ -14,6 +14,7 @@ import { Transactor } from '../../platform/database/transactor.js';
 import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { balances, servicesAt, SiteServices } from './site-services.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
+import { readDirectAddresses } from '../../load-balancing/addresses/read-addresses.js';
 
 const INTERVAL_MS = 10_000;
 const SITE_PORTS = [80, 443];
@@ -100,11 +101,13 @@ export class NewSiteNodes extends BackgroundLoop {
     const services = await servicesAt(tx, addresses);
     const servers = await this.services.serversOf(services.map(({ id }) => id), tx); // prettier-ignore
     const ports = [...SITE_PORTS, ...(await this.siteServices.readFurtherPorts(tx))];
+    const direct = await readDirectAddresses(tx, 'app-server');
     return services
       .filter((service) => ports.some((port) => balances(service, port)))
       .flatMap(({ id, name, address }) => {
         const own = servers.filter(({ virtualServiceId }) => virtualServiceId === id);
-        const present = new Set(own.map((server) => server.nodeId));
+        // A node is never added to a service at its own address, where its health checks would be balanced too.
+        const present = new Set([...own.map((server) => server.nodeId), direct.get(address ?? '')]);
         if (
           present.has(nodeId) ||
           [...given].some((other) => !present.has(other) && (address === null || canServe(other, address)))

@@ -2,6 +2,7 @@ import type { ObservedState } from '#libs/domain';
 import { type ReportingNode, supportsSection } from '../../fleet/node-reports/reports.js';
 import type { ServingState, SiteNodeView } from './site.dto.js';
 import type { SiteEntity } from '../model/site.entity.js';
+import type { NodeAddress } from '../../fleet/machine-documents/cluster-view.js';
 
 export interface SiteCondition {
   readonly state: ObservedState;
@@ -9,13 +10,31 @@ export interface SiteCondition {
   readonly nodes: readonly SiteNodeView[];
 }
 
+type JudgedSite = Pick<SiteEntity, 'id' | 'state' | 'storeId' | 'name'> & Partial<Pick<SiteEntity, 'virtualIp'>>;
+
 /** Indexes the nodes' reports by site. It is built once for a whole list of sites. */
 export class ServedSites {
   private readonly nodes;
   /** The problems that stores report with site directories, by store id and site name. */
   private readonly folderFaults: ReadonlyMap<string, string>;
 
-  constructor(machines: readonly ReportingNode[]) {
+  /** What is wrong with the node addresses whose node is silent or was removed. No other node answers there. */
+  private readonly ownerFaults = new Map<string, Pick<SiteCondition, 'state' | 'reason'>>();
+
+  constructor(machines: readonly ReportingNode[], nodeAddresses: readonly NodeAddress[] = []) {
+    for (const { address, nodeId } of nodeAddresses) {
+      const owner = machines.find(({ id }) => id === nodeId);
+      if (owner === undefined)
+        this.ownerFaults.set(address, {
+          state: 'down',
+          reason: `Its address ${address} belongs to a node that was removed. Give the site another address.`,
+        });
+      else if (owner.report === null)
+        this.ownerFaults.set(address, {
+          state: 'unknown',
+          reason: `Only ${owner.name} has its address ${address}. ${owner.silence}`,
+        });
+    }
     this.nodes = machines
       .filter(({ roles }) => roles.includes('app-server'))
       .map((machine) => ({ machine, sites: new Map(machine.report?.sites?.map((site) => [site.id, site])) }));
@@ -29,10 +48,7 @@ export class ServedSites {
     return this.folderFaults.get(`${storeId} ${name}`);
   }
 
-  readCondition(
-    { id, state, storeId, name }: Pick<SiteEntity, 'id' | 'state' | 'storeId' | 'name'>,
-    addressFault?: string,
-  ): SiteCondition {
+  readCondition({ id, state, storeId, name, virtualIp = '' }: JudgedSite, addressFault?: string): SiteCondition {
     if (state === 'archived') return { state: 'down', reason: 'It is archived.', nodes: [] };
     const nodes = this.nodes.map(({ machine, sites }): SiteNodeView => {
       const toView = (serving: ServingState, reason: string, since: string | null = null): SiteNodeView => ({
@@ -55,7 +71,7 @@ export class ServedSites {
         return toView('serving', 'The node serves too many sites to report each one.');
       return toView('waiting', `${machine.name} has not set up the site yet.`);
     });
-    const served = summary(nodes);
+    const served = this.ownerFaults.get(virtualIp) ?? summary(nodes);
     const warning = this.nodes.map(({ sites }) => sites.get(id)?.warning).find((one) => one !== undefined);
     const fault =
       this.findDirectoryFault({ storeId, name }) ?? (served.state === 'up' ? (addressFault ?? warning) : undefined);

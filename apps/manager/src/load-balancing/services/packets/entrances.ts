@@ -51,7 +51,7 @@ export async function assertEntrancesFree(tx: EntityManager, service: Named): Pr
 }
 
 /** A service on port 0 (all ports) conflicts with nothing, because the kernel prefers services that name a port. */
-function portsOf(service: NameColumns): readonly PortRange[] {
+export function portsOf(service: NameColumns): readonly PortRange[] {
   const packets = packetsOf(service);
   if (packets !== undefined) return packets.ports;
   const key = keyOf(service);

@@ -10,6 +10,8 @@ export interface PlacementContext {
   readonly virtualIps: ReadonlySet<string>;
   /** The forwarding method of a server that names none. */
   readonly usualMethod?: ForwardingMethod | undefined;
+  /** Whether the service is at a node's own address, which never fails over. */
+  readonly isAtNodeAddress?: boolean;
   /** The servers that the service already has. */
   readonly present?: readonly PlacedServer[];
 }
@@ -30,7 +32,7 @@ const fault = (pointer: string, message: string, hint?: string): FieldFault => (
 export function placeServer(
   spec: RealServerSpec,
   key: VirtualServiceKey,
-  { machines, virtualIps, usualMethod, present = [] }: PlacementContext,
+  { machines, virtualIps, usualMethod, isAtNodeAddress = false, present = [] }: PlacementContext,
   at: string,
 ): PlacedServer | FieldFault {
   const port = spec.port ?? (key.kind === 'address' ? key.port : 0);
@@ -46,7 +48,7 @@ export function placeServer(
     const isMasqueraded = (spec.forwardingMethod ?? usualMethod) === 'masquerading';
     const defaults = [
       ...usable.filter((address) => node.overlayAddresses?.includes(address)),
-      ...usable.filter((address) => address === node.privateAddress && !isMasqueraded),
+      ...usable.filter((address) => address === node.privateAddress && (isAtNodeAddress || !isMasqueraded)),
       ...usable.slice(0, 1),
     ];
     // A repeated request must find the server that it created before the private network was used.

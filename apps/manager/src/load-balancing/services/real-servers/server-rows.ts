@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { type ForwardingMethod, type Tunnel, type VirtualServiceKey, WEIGHT_DEFAULT } from '#libs/domain';
 import type { EntityManager } from 'typeorm';
-import { readAddresses } from '../../addresses/read-addresses.js';
+import { readAddresses, readNodeAddresses } from '../../addresses/read-addresses.js';
 import { newId } from '../../../platform/common/new-id.js';
 import { Clock } from '../../../platform/config/clock.js';
 import { invalidInput } from '../../../platform/http/problems/validation.pipe.js';
@@ -54,12 +54,15 @@ export interface RowsOwner {
   readonly id: string;
   readonly key: VirtualServiceKey;
   readonly policyId: string | null;
+  /** The service's first address. */
+  readonly address: string | null;
 }
 
 export const rowsOwner = (service: VirtualServiceEntity): RowsOwner => ({
   id: service.id,
   key: keyOf(service),
   policyId: service.policyId,
+  address: service.address,
 });
 
 /** Builds database rows for the real servers in a request. */
@@ -87,8 +90,15 @@ export class ServerRows {
     if (inputs.length === 0) return [];
     const virtualIps = new Set((await readAddresses(tx, 'virtual-ip')).map(({ address }) => address));
     const { forwardingMethod } = await this.policies.followed(tx, service.policyId);
-    const usual = forwardingMethod ?? undefined;
-    const context = { machines: await this.machines.list(tx), virtualIps, usualMethod: usual, present };
+    const isAtNodeAddress = (await readNodeAddresses(tx)).some(({ address }) => address === service.address);
+    const usual = isAtNodeAddress ? 'masquerading' : (forwardingMethod ?? undefined);
+    const context = {
+      machines: await this.machines.list(tx),
+      virtualIps,
+      usualMethod: usual,
+      isAtNodeAddress,
+      present,
+    };
     const placed = inputs.map(({ spec }, index) => placeServer(spec, service.key, context, `${at(index)}/spec`));
     const faults = placed.filter(isFault);
     if (faults.length > 0) throw invalidInput(faults);

@@ -106,6 +106,17 @@ export function forVirtualIps(view: ClusterView, groups: readonly SharedVirtualI
   });
 }
 
+export const forNodeAddresses = ({ nodeAddresses = [] }: ClusterView, nodeId: string): Addressed[] =>
+  nodeAddresses
+    .filter((one) => one.nodeId === nodeId)
+    .map(({ address }) => ({
+      kind: 'virtual-ip',
+      name: address,
+      addresses: [address],
+      outcome: 'lost',
+      reason: "It is the node's own address, which cannot move.",
+    }));
+
 /**
  * Predicts the consequence for one virtual service. `fates` holds the predicted outcome for each address of a writer
  * role and for each virtual IP.

@@ -25,6 +25,7 @@ import {
   forStore,
   forVirtualIps,
   forVoters,
+  forNodeAddresses,
   withAddressFaults,
 } from './consequences.js';
 import { forecastRoles, forecastVirtualIps } from './shutdown.js';
@@ -98,7 +99,7 @@ export class WhatIf {
 
   private async predictFailure({ snapshot, view, groups, services }: Situation, nodeId: string): Promise<WhatIfView> {
     const addressed = withAddressFaults(
-      [...forRoles(snapshot, nodeId), ...forVirtualIps(view, groups, nodeId)],
+      [...forRoles(snapshot, nodeId), ...forVirtualIps(view, groups, nodeId), ...forNodeAddresses(view, nodeId)],
       [...roleViews(snapshot), ...groups],
     );
     const fates = new Map(

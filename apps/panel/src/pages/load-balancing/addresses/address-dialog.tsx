@@ -13,13 +13,39 @@ import { FormDialog, type Attempt } from '../../../ui/dialogs/form-dialog.js';
 
 const t = texts.addresses;
 
+interface NodeChoiceProps {
+  readonly label: string;
+  readonly help?: string;
+  readonly pointer: string;
+  /** The label of the empty choice. */
+  readonly none: string;
+  readonly nodes: readonly Schemas['NodeView'][];
+  readonly value: string;
+  readonly onChange: (id: string) => void;
+}
+
+function NodeChoice({ none, nodes, value, onChange, ...field }: NodeChoiceProps): ReactElement {
+  return (
+    <Field {...field}>
+      {({ id }) => (
+        <FormSelect id={id} value={value} onChange={(_event, chosen) => onChange(chosen)}>
+          <FormSelectOption value="" label={none} />
+          {nodes.map((node) => (
+            <FormSelectOption key={node.id} value={node.id} label={node.name} />
+          ))}
+        </FormSelect>
+      )}
+    </Field>
+  );
+}
+
 interface AddressDialogProps {
   /** The address to edit, or null to add one. */
   readonly present: Schemas['AddressView'] | null;
   readonly onClose: () => void;
 }
 
-/** Adds or edits a virtual IP, including its preferred director. */
+/** Adds or edits a virtual IP or a node address. */
 export function AddressDialog({ present, onClose }: AddressDialogProps): ReactElement {
   const [address, setAddress] = useState(present?.spec.address ?? '');
   const [prefix, setPrefix] = useState(present === null ? '' : String(present.spec.prefixLength));
@@ -27,6 +53,7 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
   const [directorId, setDirectorId] = useState(present?.spec.preferredDirectorId ?? '');
   const [publicAddress, setPublicAddress] = useState(present?.spec.publicAddress ?? '');
   const [pairedWith, setPairedWith] = useState(present?.spec.pairedWith ?? '');
+  const [nodeId, setNodeId] = useState(present?.spec.nodeId ?? '');
   const { data } = useQuery(nodesQuery);
   const trackOperation = useTrackOperation();
   const directors = (data?.items ?? []).filter(({ spec }) => spec.roles.includes('director'));
@@ -36,7 +63,8 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
   const settings = {
     ...(isIpv6 ? { pairedWith: pairedWith.trim() || null } : { publicAddress: publicAddress.trim() || null }),
     description,
-    preferredDirectorId: directorId === '' ? null : directorId,
+    nodeId: nodeId === '' ? null : nodeId,
+    preferredDirectorId: directorId === '' || nodeId !== '' ? null : directorId,
     ...(length.trim() === '' ? {} : { prefixLength: Number(length) }),
   };
   const { dialog, patchOf } = useTwoEditors(present, { spec: settings });
@@ -79,16 +107,27 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
         onChange={setPrefix}
         pointer="/spec/prefixLength"
       />
-      <Field label={t.director} pointer="/spec/preferredDirectorId">
-        {({ id }) => (
-          <FormSelect id={id} value={directorId} onChange={(_event, value) => setDirectorId(value)}>
-            <FormSelectOption value="" label={t.anyDirector} />
-            {directors.map((director) => (
-              <FormSelectOption key={director.id} value={director.id} label={director.name} />
-            ))}
-          </FormSelect>
-        )}
-      </Field>
+      {present?.spec.nodeId !== null && (
+        <NodeChoice
+          label={t.node}
+          help={t.nodeHelp}
+          pointer="/spec/nodeId"
+          none={t.noNode}
+          nodes={data?.items ?? []}
+          value={nodeId}
+          onChange={setNodeId}
+        />
+      )}
+      {nodeId === '' && (
+        <NodeChoice
+          label={t.director}
+          pointer="/spec/preferredDirectorId"
+          none={t.anyDirector}
+          nodes={directors}
+          value={directorId}
+          onChange={setDirectorId}
+        />
+      )}
       {isIpv6 ? (
         <TextField
           label={t.pairedWith}

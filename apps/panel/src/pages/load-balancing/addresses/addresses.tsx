@@ -37,7 +37,7 @@ const columnsWith = (nodes: readonly Schemas['NodeView'][]): Column<Address>[] =
       </div>
     ),
   },
-  { heading: t.purpose, value: ({ spec }) => t.purposes[spec.purpose] },
+  { heading: t.purpose, value: ({ spec }) => (spec.nodeId === null ? t.purposes[spec.purpose] : t.nodeAddress) },
   stateColumn(t.state, ['conflict', 'free', 'in-use', 'quorum'], t.states, ({ status }) =>
     status.conflict === null ? status.state : 'conflict',
   ),
@@ -85,7 +85,7 @@ const columnsWith = (nodes: readonly Schemas['NodeView'][]): Column<Address>[] =
     heading: t.director,
     isProse: true,
     value: ({ spec }) =>
-      spec.purpose === 'virtual-ip'
+      spec.purpose === 'virtual-ip' && spec.nodeId === null
         ? (nodes.find(({ id }) => id === spec.preferredDirectorId)?.name ?? t.anyDirector)
         : '',
   },
@@ -100,7 +100,7 @@ function RemoveAddress({ address: view, onClose }: { address: Address; onClose: 
     <ConfirmDialog
       isDanger
       title={t.removeTitle(spec.address)}
-      about={t.removeAbout}
+      about={spec.nodeId === null ? t.removeAbout : t.removeNodeAddress}
       submit={t.removeSubmit}
       isFit={services === ''}
       impact={
