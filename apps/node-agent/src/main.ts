@@ -7,6 +7,7 @@ import { findingText } from '#libs/installation';
 import { keptAt } from '#libs/storage';
 import { requestToJoin } from './cli/ask.js';
 import { examineNode } from './cli/doctor/doctor.js';
+import { examineForHosting } from './cli/doctor/hosting-checks.js';
 import { importPages } from './cli/import-pages.js';
 import { leave } from './cli/leave.js';
 import { manageAlone } from './cli/manage-alone.js';
@@ -32,6 +33,7 @@ const USAGE = `directorate-agent ${AGENT_VERSION}: the node agent of a Directora
                                         request to join; the panel shows the full command under Nodes
   directorate-agent status [--json]     show this server's membership and status
   directorate-agent doctor [--json]     check everything that the agent needs, and show how to fix problems
+  directorate-agent doctor --hosting    check whether this server could host sites: kernel, ports and packages
   directorate-agent take-over           make this server replace the node whose disk it has
   directorate-agent vote-alone [--other-is-off]
                                         keep writer roles running here when the other voters are switched off
@@ -76,6 +78,7 @@ async function main(args: readonly string[]): Promise<number> {
       'new-repository': { type: 'boolean' },
       resume: { type: 'boolean' },
       all: { type: 'boolean' },
+      hosting: { type: 'boolean' },
     },
   });
   const [command = '', ...rest] = positionals;
@@ -134,7 +137,10 @@ async function main(args: readonly string[]): Promise<number> {
     return print(await importPages(config, systemClock, log, { words: rest, from: values.from }));
   const host = createLinuxHost(config.ipvsDriver);
   if (command === 'doctor') {
-    const findings = await examineNode({ config, host, clock: systemClock, log });
+    const findings =
+      values.hosting === true
+        ? await examineForHosting(config, host)
+        : await examineNode({ config, host, clock: systemClock, log });
     const isHealthy = findings.every(({ state }) => state !== 'fault');
     print(asJson ? `${JSON.stringify({ isHealthy, findings })}\n` : `${findings.map(findingText).join('\n')}\n`);
     return isHealthy ? 0 : 1;

@@ -36,6 +36,7 @@ export {
   readProcessState,
 } from './processes/background-processes.js';
 export { hasWaitingClient, type ProcessActivity, readActivity } from './processes/process-activity.js';
+export { simulateInstall } from './system/simulate-install.js';
 export { portHolders } from './sites/port-holders.js';
 export { createProbeTools } from './checks/probe-tools.js';
 export type { CommandResult, CommandRunner, HostCommand } from './command/command-runner.js';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { DomainError } from '#libs/errors';
 import { findUser, type ProcessUser, runToEnd, SpawnRunner, SupervisedProcess } from '#libs/host';
-import { type CommandRunner, parseSettings } from '#libs/installation';
+import { type CommandRunner, parseSettings, type Finding } from '#libs/installation';
 import { findPostgres, freePort } from '#libs/testing';
 import type { Site } from '../../../apps/manager/src/installation/site.js';
 
@@ -30,6 +30,8 @@ export class InstalledMachine {
   readonly calls: string[] = [];
   /** If set, this call fails once. */
   failing: string | null = null;
+  /** What the agent finds out about this host for `--hosting`. The scenario one-address runs the real checks. */
+  hostingFindings: Finding[] = [];
 
   private constructor(
     readonly dir: string,
@@ -100,6 +102,8 @@ export class InstalledMachine {
       const place = ['-h', join(this.dir, 'sockets'), '-p', String(this.postgresPort)];
       return new SpawnRunner().run({ ...command, args: [as, name, dashes, psql, ...place, ...rest] });
     }
+    if (call.startsWith('directorate-agent doctor --hosting'))
+      return { exitCode: 0, stdout: JSON.stringify({ findings: this.hostingFindings }), stderr: '' };
     if (program === 'directorate-agent') {
       // The agent is installed, but does not run.
       const settings = [`DIR=${this.dir}/agent`, 'ADDRESSES=127.0.0.1', `PORT=${await freePort()}`].map(

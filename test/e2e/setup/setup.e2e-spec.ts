@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createApiClient, unwrap } from '#libs/api-client';
 import { readCliConfig, readManagerConfig } from '#libs/config';
 import { SpawnRunner } from '#libs/host';
+import { fault } from '#libs/installation';
 import { backUp } from '../../../apps/manager/src/backup/back-up.js';
 import { restore } from '../../../apps/manager/src/backup/restore/restore.js';
 import { diagnose } from '../../../apps/manager/src/doctor/diagnosis.js';
@@ -172,6 +173,15 @@ describe('setup of one of two servers', () => {
     await expect(runOn(server, '--standby')).rejects.toMatchObject({
       hint: expect.stringContaining('Install the package') as string,
     });
+    await expect(stat(server.site.settingsDir)).rejects.toThrow('ENOENT');
+  });
+
+  it('names all that is in the way of hosting, and changes nothing', async () => {
+    server.hostingFindings = [fault('Port 80', { found: 'in use by apache2', effect: '', mend: '' })];
+    const { isDone, text } = await runOn(server, '--hosting', '10.77.0.80', '--store-size', '900T');
+    server.hostingFindings = [];
+    expect(isDone).toBe(false);
+    expect(text).toMatch(/--public-address 10.77.0.80[^]*MiB wanted[^]*apache2/);
     await expect(stat(server.site.settingsDir)).rejects.toThrow('ENOENT');
   });
 

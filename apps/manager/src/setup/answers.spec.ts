@@ -31,6 +31,24 @@ describe(readWishes.name, () => {
     expect(await read()).toMatchObject({ name: undefined, quorumIp: undefined, settings: new Map() });
   });
 
+  it.each([
+    ['--hosting', null],
+    ['--hosting --yes', null],
+    ['--hosting 2001:DB8::80 --yes', '2001:db8::80'],
+    ['--hosting=192.0.2.80', '192.0.2.80'],
+  ])('reads %s', async (line, address) => {
+    expect((await read(...line.split(' '))).hosting).toMatchObject({ address });
+  });
+
+  it.each([
+    ['--acme letsencrypt', '--acme needs --hosting'],
+    ['--hosting 127.0.0.1', 'loopback'],
+    ['--hosting --acme http://ca.example', 'https URL'],
+    ['--hosting --acme letsencrypt --acme-roots answers', 'no certificate'],
+  ])('refuses %s', async (line, message) => {
+    await expect(read(...line.split(' '))).rejects.toThrow(message);
+  });
+
   it('refuses unknown flags', async () => {
     await expect(read('--nmae', 'x')).rejects.toThrow(TypeError);
   });

@@ -1,9 +1,8 @@
-import { isIP } from 'node:net';
 import { parseArgs } from 'node:util';
 import { MANAGER_SETTINGS } from '#libs/config';
-import { canonicalAddress, parseByteSize } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import { parseSettings } from '#libs/installation';
+import { completeHostingFlag, HOSTING_OPTIONS, type HostingWish, readHostingWish } from './hosting-wish.js';
 
 /** The admin's choices. Undefined means not specified. */
 export interface Answers {
@@ -12,12 +11,6 @@ export interface Answers {
   readonly quorumIp: string | undefined;
   /** Manager settings, by variable name. */
   readonly settings: ReadonlyMap<string, string>;
-}
-
-export interface HostingWish {
-  readonly virtualIp: string;
-  /** Null leaves the size of the store to the setup. */
-  readonly storeBytes: number | null;
 }
 
 export interface SetupWishes extends Answers {
@@ -40,7 +33,10 @@ export const SETUP_USAGE = `directorate-manager setup: sets up this host as a ma
   --name NAME            the name of the cluster
   --topology KIND        one-nic: one network for everything; two-nic: a second, private one on which nodes reach the manager
   --quorum-ip ADDRESS    the address of this host at which nodes reach the manager
-  --hosting VIRTUAL-IP   also host sites and databases on this host; visitors connect to this free address
+  --hosting [ADDRESS]    also host sites and databases on this host, at its own address, or at a free one (a virtual IP)
+  --public-address IP    with --hosting: the address that visitors use, if your provider translates it (1:1 NAT)
+  --acme letsencrypt|URL with --hosting: get certificates for the sites from this CA, whose terms of service you accept
+  --acme-roots FILE      with --acme: the root certificates of a private CA's server
   --store-size SIZE      with --hosting: the space for the files of sites, such as 50G (default: a third of the free space)
   --standby              prepare this host as the second server of a cluster, and print its join key
   --database-url URL     use your own PostgreSQL server instead of the one on this host
@@ -57,15 +53,14 @@ export async function readWishes(
   readFile: (path: string) => Promise<string>,
 ): Promise<SetupWishes> {
   const { values } = parseArgs({
-    args: [...args],
+    args: completeHostingFlag(args),
     options: {
       name: { type: 'string' },
       topology: { type: 'string' },
       'quorum-ip': { type: 'string' },
       'database-url': { type: 'string' },
       'redis-url': { type: 'string' },
-      hosting: { type: 'string' },
-      'store-size': { type: 'string' },
+      ...HOSTING_OPTIONS,
       standby: { type: 'boolean' },
       from: { type: 'string' },
       yes: { type: 'boolean', short: 'y' },
@@ -83,22 +78,12 @@ export async function readWishes(
     topology: values.topology ?? file?.topology,
     quorumIp: values['quorum-ip'] ?? file?.quorumIp,
     settings: new Map([...(file?.settings ?? []), ...named]),
-    hosting: parseHosting(values.hosting, values['store-size']),
+    hosting: await readHostingWish(values, readFile),
     standby: values.standby === true,
     check: values.check === true,
     start: values['no-start'] !== true,
     yes: values.yes === true,
   };
-}
-
-function parseHosting(virtualIp: string | undefined, size: string | undefined): HostingWish | null {
-  if (virtualIp === undefined && size === undefined) return null;
-  if (virtualIp === undefined) throw new DomainError('invalid-input', '--store-size needs --hosting.');
-  if (isIP(virtualIp) === 0) throw new DomainError('invalid-input', `--hosting needs an IP address, not ${virtualIp}.`);
-  const storeBytes = size === undefined ? null : parseByteSize(size);
-  if (size !== undefined && storeBytes === null)
-    throw new DomainError('invalid-input', `--store-size needs a size such as 50G, not ${size}.`);
-  return { virtualIp: canonicalAddress(virtualIp), storeBytes };
 }
 
 const OWN = ['CLUSTER_NAME', 'TOPOLOGY', 'QUORUM_IP'];

@@ -8,24 +8,32 @@ import type { SetupWishes } from './answers.js';
 import { applyClusterSpec, presentCluster } from './cluster-spec.js';
 import { type ClusterWish, decideCluster, type Terminal } from './questions.js';
 import type { PrintLine } from './print-line.js';
+import type { HostingPlan } from './hosting-plan.js';
 
 interface Ground {
   readonly draft: ManagerConfig;
   /** True if there is no database yet from which to read the cluster's settings. */
   readonly isNew: boolean;
+  readonly hosting: HostingPlan | null;
   readonly owner: Owner;
 }
 
 export async function decide(
-  { draft, isNew, owner }: Ground,
+  { draft, isNew, owner, hosting }: Ground,
   wishes: SetupWishes,
   terminal: Terminal | null,
 ): Promise<ClusterWish> {
   const present = isNew ? null : await presentCluster(draft, owner);
   const known = Object.fromEntries(Object.entries(present ?? {}).filter(([, value]) => value !== null));
   const candidates = quorumIpCandidates(new ManagerAddresses(draft).list(), new Set());
+  // A server that hosts at its own address needs no questions: that address also serves as the quorum IP.
+  const isSingle =
+    hosting?.isOwn === true &&
+    wishes.topology !== 'two-nic' &&
+    candidates.some(({ address }) => address === hosting.address);
+  const defaults = isSingle ? { quorumIp: hosting.address, ...known } : known;
   try {
-    return await decideCluster(wishes, known, candidates, wishes.yes ? null : terminal);
+    return await decideCluster(wishes, defaults, candidates, wishes.yes || isSingle ? null : terminal);
   } finally {
     terminal?.close();
   }

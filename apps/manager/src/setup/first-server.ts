@@ -1,10 +1,8 @@
-import { type ApiClient, type Schemas, unwrap } from '#libs/api-client';
-import { isInNetwork } from '#libs/domain';
-import type { HostingWish } from './answers.js';
+import { type ApiClient, unwrap } from '#libs/api-client';
 import { finish, joinOwnHost, poll } from './api-steps.js';
 import type { PrintLine } from './print-line.js';
-
-type Node = Schemas['NodeView'];
+import type { HostingPlan } from './hosting-plan.js';
+import { provideSiteAddresses } from './site-addresses.js';
 
 const ROLES = ['director', 'storage', 'app-server'] as const;
 const NAME = 'main';
@@ -14,13 +12,13 @@ const MIB = 1024 ** 2;
 export async function setUpFirstServer(
   api: ApiClient,
   joinKey: string,
-  wish: HostingWish,
+  plan: HostingPlan,
   print: PrintLine,
 ): Promise<void> {
   const node = await joinOwnHost(api, joinKey, ROLES, print);
   print(`Node          ${node.name}: ${node.spec.roles.join(', ')}`);
-  await addVirtualIp(api, node, wish.virtualIp);
-  print(`Virtual IP    ${wish.virtualIp}: point the domains of your sites to this address`);
+  await provideSiteAddresses(api, node, plan, print);
+  await provideAuthority(api, plan, print);
 
   print('Packages      installing what is missing of nginx, PHP, MariaDB, ProFTPD and NFS');
   const params = { path: { id: node.id }, query: { hosting: true } };
@@ -29,7 +27,7 @@ export async function setUpFirstServer(
   const readStores = async () => unwrap(await api.GET('/api/v1/stores')).body.items;
   if ((await readStores()).length === 0) {
     // A store can grow but not shrink, and the databases need the same disk.
-    const sizeBytes = wish.storeBytes ?? Math.floor((node.status.resources?.diskFreeBytes ?? 0) / 3 / MIB) * MIB;
+    const sizeBytes = plan.storeBytes ?? Math.floor((node.status.resources?.diskFreeBytes ?? 0) / 3 / MIB) * MIB;
     unwrap(await api.POST('/api/v1/stores', { body: { name: NAME, spec: { nodeId: node.id, sizeBytes } } }));
   }
   await waitForState('Store        ', 'ready', readStores, print);
@@ -40,13 +38,17 @@ export async function setUpFirstServer(
   await waitForState('Databases    ', 'up', readDatabases, print);
 }
 
-async function addVirtualIp(api: ApiClient, { spec }: Node, address: string): Promise<void> {
-  const { items } = unwrap(
-    await api.GET('/api/v1/addresses', { params: { query: { address, purpose: 'virtual-ip' } } }),
-  ).body;
-  if (items.length > 0) return;
-  const network = spec.addresses.find((own) => isInNetwork(address, own.address, own.prefixLength));
-  await finish(api, unwrap(await api.POST('/api/v1/addresses', { body: { spec: { ...network, address } } })).body);
+async function provideAuthority(api: ApiClient, { authority }: HostingPlan, print: PrintLine): Promise<void> {
+  const { items } = unwrap(await api.GET('/api/v1/certificate-authorities')).body;
+  if (authority === null) {
+    if (items.length === 0)
+      print('HTTPS         for automatic certificates, run this command again with --acme letsencrypt');
+    return;
+  }
+  const { name, ...spec } = authority;
+  if (!items.some((one) => one.spec.directoryUrl === spec.directoryUrl))
+    unwrap(await api.POST('/api/v1/certificate-authorities', { body: { name, spec } }));
+  print(`HTTPS         sites get their certificates from ${new URL(spec.directoryUrl).host}`);
 }
 
 /** Prints each new state of the first object until it has the wanted one. Its agent retries after a failure. */

@@ -112,14 +112,21 @@ async function checkPorts(site: Site, settings: ReadonlyMap<string, string>): Pr
 const ownSocket = ({ runDir }: Site, settings: ReadonlyMap<string, string>): boolean =>
   settings.get('REDIS_URL')?.includes(join(runDir, 'redis.sock')) === true;
 
-/** Duplicate address detection (RFC 5227). Another host with the same address would receive the nodes' traffic. */
-export async function refuseTakenAddress({ commands }: Site, address: string): Promise<void> {
-  const own = Object.entries(networkInterfaces()).find(([, all]) => all?.some((one) => one.address === address));
-  if (own === undefined || address.includes(':')) return;
-  const args = ['-D', '-c', '2', '-w', '2', '-I', deviceOfLabel(own[0]), address];
+/** Duplicate address detection (RFC 5227). Returns the MAC address of another host that has this IPv4 address. */
+export async function findOtherHost({ commands }: Site, address: string, device: string): Promise<string | null> {
+  if (address.includes(':')) return null;
+  const args = ['-D', '-c', '2', '-w', '2', '-I', device, address];
   const answer = await commands.run({ program: 'arping', args, expectedExitCodes: [0, 1, 2] }).catch(() => null);
-  const mac = /\[([0-9a-f:]{17})\]/i.exec(answer?.stdout ?? '')?.[1];
-  if (answer?.exitCode !== 1 || mac === undefined) return;
+  return answer?.exitCode === 1 ? (/\[([0-9a-f:]{17})\]/i.exec(answer.stdout)?.[1] ?? null) : null;
+}
+
+/** Another host with the quorum IP would receive the nodes' traffic. */
+export async function refuseTakenAddress(site: Site, address: string): Promise<void> {
+  const own = Object.entries(networkInterfaces()).find(([, all]) => all?.some((one) => one.address === address));
+  // A /32 shares its segment with no other host, and its provider's router may answer ARP for every address.
+  if (own === undefined || own[1]?.some(({ cidr }) => cidr === `${address}/32`) === true) return;
+  const mac = await findOtherHost(site, address, deviceOfLabel(own[0]));
+  if (mac === null) return;
   throw new DomainError(
     'address-in-use',
     `Another host is also using the quorum IP ${address}: its MAC address is ${mac}.`,

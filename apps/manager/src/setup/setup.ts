@@ -1,10 +1,16 @@
 import { type ManagerConfig, readManagerConfig, withPairDatabase } from '#libs/config';
-import { type Finding, findingText, type Owner, ownerOf } from '#libs/installation';
+import { type Finding, findingText, ownerOf } from '#libs/installation';
 import { backUpBeforeUpgrade } from '../backup/before-upgrade.js';
 import { type Site, storedSettings } from '../installation/site.js';
-import type { HostingWish, SetupWishes } from './answers.js';
+import type { SetupWishes } from './answers.js';
 import { decide, nameCluster, showPanel } from './cluster-name.js';
-import { refuseClusterWithNodes, refuseForeignCluster, untilServing, withOwnApi } from './cluster-spec.js';
+import {
+  presentCluster,
+  refuseClusterWithNodes,
+  refuseForeignCluster,
+  untilServing,
+  withOwnApi,
+} from './cluster-spec.js';
 import { firstLogIn, forgetPassword } from './first-log-in.js';
 import { setUpFirstServer } from './first-server.js';
 import { completeSettings, writeSettings } from './manager-settings.js';
@@ -13,8 +19,10 @@ import { preflight, refuseTakenAddress } from './preflight.js';
 import type { Terminal } from './questions.js';
 import { ownRedisUrl, writeRedis } from './redis-settings.js';
 import type { PrintLine } from './print-line.js';
-import { logRootIn } from './root-login.js';
+import { logRootIn, type OwnManager } from './root-login.js';
 import { startUnits } from './start-units.js';
+import { type HostingPlan, planHosting } from './hosting-plan.js';
+import { checkHosting } from './hosting-preflight.js';
 
 /**
  * Sets up this host as a manager. Each step checks the current state first, so a second run changes only what was
@@ -39,18 +47,21 @@ export async function setup(
   );
   const isNew = !settings.has('DATABASE_URL');
   const findings = await preflight(site, settings, isNew ? null : draft);
+  const hosting = wishes.hosting && (await planHosting(site, draft, wishes.hosting));
+  if (hosting !== null && !hasFault(findings)) findings.push(...(await checkHosting(site, hosting, isNew)));
   showFindings(findings, wishes.check, print);
-  if (findings.some(({ state }) => state === 'fault')) {
+  if (hasFault(findings)) {
     print('\nNothing was changed. Fix the faults above, then run setup again.');
     return false;
   }
-  if (wishes.standby || wishes.hosting !== null) await assertAgentInstalled(site);
+  if (wishes.standby) await assertAgentInstalled(site);
   if (wishes.check) return true;
 
   const owner = await ownerOf(site.stateDir);
   if (wishes.standby && !isNew) await refuseClusterWithNodes(draft, owner);
   // The cluster is named through the API, so that step is skipped when the manager is not started.
-  const wish = wishes.start && !wishes.standby ? await decide({ draft, isNew, owner }, wishes, terminal) : null;
+  const wish =
+    wishes.start && !wishes.standby ? await decide({ draft, isNew, owner, hosting }, wishes, terminal) : null;
   if (wish !== null) await refuseTakenAddress(site, wish.quorumIp);
 
   const config = await completeSettings(site, settings, { owner, ownRedis }, print);
@@ -76,8 +87,9 @@ export async function setup(
       return true;
     }
     print('Manager       running');
+    const formerQuorumIp = (await presentCluster(config, owner))?.quorumIp ?? undefined;
     await nameCluster(site, { config, owner, wish }, print);
-    if (wishes.hosting !== null) await setUpHosting(site, { config, owner, ...wish }, wishes.hosting, print);
+    if (hosting !== null) await setUpHosting(site, { config, owner, formerQuorumIp, ...wish }, hosting, print);
     showPanel(config, wish, print);
   }
   const way = password === null ? 'with your existing password' : `with the one-time password ${password}`;
@@ -86,15 +98,10 @@ export async function setup(
   return true;
 }
 
-async function setUpHosting(
-  site: Site,
-  manager: { readonly config: ManagerConfig; readonly owner: Owner; readonly quorumIp: string },
-  wish: HostingWish,
-  print: PrintLine,
-): Promise<void> {
+async function setUpHosting(site: Site, manager: OwnManager, plan: HostingPlan, print: PrintLine): Promise<void> {
   await logRootIn(site, manager, print);
   const { key } = await createJoinOffer(site);
-  await withOwnApi(manager.config, manager.owner, site.now(), (api) => setUpFirstServer(api, key, wish, print));
+  await withOwnApi(manager.config, manager.owner, site.now(), (api) => setUpFirstServer(api, key, plan, print));
 }
 
 /** The standby's own cluster is never used, so it gets no name, and its password is not shown. */
@@ -107,6 +114,8 @@ async function offerAsStandby(site: Site, config: ManagerConfig, print: PrintLin
     'Give the key to "directorate ha enable" on the first server, or paste it into its panel under High availability.',
   );
 }
+
+const hasFault = (findings: readonly Finding[]): boolean => findings.some(({ state }) => state === 'fault');
 
 function showFindings(findings: readonly Finding[], isAsked: boolean, print: PrintLine): void {
   const shown = isAsked ? findings : findings.filter(({ state }) => state !== 'good');

@@ -1,3 +1,4 @@
+import { simulateInstall } from '#libs/host';
 import type { CoreContext } from '../context.js';
 import type { Feature } from '../feature.js';
 import { type PackageSets, findMissingOfSets, findMissingPackages } from '../machine/missing-packages.js';
@@ -25,6 +26,7 @@ export function composeExecutor(context: CoreContext, parts: ExecutorParts): Com
     findMissing: () => findMissingPackages(features, document()?.sections),
     findMissingOf: (sets) => findMissingOfSets(packageSets, sets),
     listUnwantedUnits: (name) => features.flatMap(({ unwantedUnits }) => unwantedUnits?.[name] ?? []),
+    findConflicts: async (names) => (await simulateInstall(host.commands, names)).conflicts,
     restartPhp,
   };
   const system = new SystemCommands({ system: host.system, bootId, agentVersion: AGENT_VERSION, clock });

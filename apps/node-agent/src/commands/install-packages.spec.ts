@@ -12,6 +12,7 @@ function nodeLacking(...missing: string[]) {
     findMissing,
     findMissingOf,
     listUnwantedUnits: () => [],
+    findConflicts: () => Promise.resolve([]),
     restartPhp: vi.fn(() => Promise.resolve()),
   };
 }
@@ -37,6 +38,12 @@ describe('installing packages', () => {
     await expect(installPackages(node, { packages: ['socat'] })).rejects.toThrow(/free space.*Could not resolve/);
     node.system.installFault = null;
     expect(await installPackages(node, { packages: ['socat'] })).toEqual({ installed: ['socat'] });
+  });
+
+  it('names the installed packages that are in the way', async () => {
+    const node = { ...nodeLacking('postfix'), findConflicts: () => Promise.resolve(['exim4-config']) };
+    node.system.installFault = 'E: Packages need to be removed but remove is disabled.';
+    await expect(installPackages(node, { packages: ['postfix'] })).rejects.toThrow('apt remove exim4-config');
   });
 
   it('names the command for a host that the agent does not manage', async () => {

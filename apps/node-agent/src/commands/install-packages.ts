@@ -10,13 +10,15 @@ export interface PackageParts {
   readonly findMissingOf: (sets: readonly PackageSet[]) => Promise<readonly string[]>;
   /** Lists the units that Debian would start with a package, and that must not run. */
   readonly listUnwantedUnits: (name: string) => readonly string[];
+  /** Lists the installed packages that apt would have to remove, such as Exim for Postfix. */
+  readonly findConflicts: (packages: readonly string[]) => Promise<readonly string[]>;
   /** A running PHP does not load a new extension. */
   readonly restartPhp: () => Promise<void>;
 }
 
 /** Installs only those of the packages that the agent itself finds missing, so the command cannot install any other. */
 export async function installPackages(
-  { system, findMissing, findMissingOf, listUnwantedUnits, restartPhp }: PackageParts,
+  { system, findMissing, findMissingOf, listUnwantedUnits, findConflicts, restartPhp }: PackageParts,
   { packages, sets = [] }: CommandPayload<'packages.install'>,
 ): Promise<{ readonly installed: readonly string[] }> {
   const listMissing = async (): Promise<string[]> => [
@@ -32,6 +34,11 @@ export async function installPackages(
   const listFault = await system.updatePackageLists().then(() => '', messageOf);
   const units = wanted.flatMap(listUnwantedUnits);
   const { hasSucceeded, output } = await system.installPackages(wanted, units);
+  const conflicts = hasSucceeded ? [] : await findConflicts(wanted).catch(() => []);
+  if (conflicts.length > 0) {
+    const message = `The new packages conflict with installed ones, which the agent does not remove. If you no longer need those, run on the node: apt remove ${conflicts.join(' ')}`;
+    throw new CommandFailed('install-failed', message, null);
+  }
   if (!hasSucceeded || (await listMissing()).length > 0) {
     const message = `apt did not install everything: ${lastLinesOf(output)} (The full output is in ${INSTALL_LOG}.) ${listFault}`;
     throw new CommandFailed('install-failed', message, null);

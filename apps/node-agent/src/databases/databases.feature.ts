@@ -8,6 +8,7 @@ import { removeLeftoverDumps } from './transfers/temporary-dumps.js';
 
 const CLIENT: Needs = { 'mariadb-dump': 'mariadb-client' };
 const SERVER: Needs = { mariadbd: 'mariadb-server' };
+export const DATABASE_NEEDS: Needs = { ...SERVER, ...CLIENT };
 const PAIR: Needs = { 'mariadb-backup': 'mariadb-backup' };
 
 /** The MariaDB servers of this node, and the sockets through which its sites reach those of the cluster. */
@@ -50,7 +51,7 @@ export function databasesFeature(context: FeatureContext, { backups }: Databases
       ),
       ...neededIf(databaseSockets.length > 0, { socat: 'socat' }),
     }),
-    packageSets: { database: () => ({ ...SERVER, ...CLIENT }), 'database-pair': () => PAIR },
+    packageSets: { database: () => DATABASE_NEEDS, 'database-pair': () => PAIR },
     // Version 10.11.18 also enables the socket, which starts the service for anyone who connects to port 3306.
     unwantedUnits: { 'mariadb-server': ['mariadb.service', 'mariadb.socket'] },
     report: ({ document: reported }): ReturnType<Databases['report']> =>

@@ -26,7 +26,8 @@ export async function findMissingOfSets(known: PackageSets, sets: readonly Packa
   return listMissing(needs.flat());
 }
 
-async function listMissing(needs: readonly (readonly [string, string])[]): Promise<string[]> {
+/** Lists the Debian packages of those needs that the host lacks. */
+export async function listMissing(needs: readonly (readonly [string, string])[]): Promise<string[]> {
   const programs = needs.filter(([name]) => !name.startsWith('/'));
   const missingFiles = needs.filter(([name]) => name.startsWith('/') && !existsSync(name));
   const unconfigured = needs.length === 0 ? new Set() : await listUnconfiguredPackages();

@@ -23,7 +23,7 @@ import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { DirectoryName } from './directory-name.js';
 import { NFS_VERSIONS, type NfsVersion, STORE_KINDS, type StoreKind } from '../model/store.js';
 
-const SIZE_MIN = 64 * 1024 ** 2;
+export const STORE_SIZE_MIN = 64 * 1024 ** 2;
 const SIZE_MAX = 1024 ** 5;
 export const DEVICE = /^\/dev\/[A-Za-z0-9/_.:+-]{1,200}$/;
 export const FSID_MAX = 2_000_000_000;
@@ -81,12 +81,12 @@ export class StoreSpecPatch {
     type: 'integer',
     format: 'int64',
     nullable: true,
-    minimum: SIZE_MIN,
+    minimum: STORE_SIZE_MIN,
     example: 107_374_182_400,
   })
   @Nullable()
   @IsInt()
-  @Min(SIZE_MIN)
+  @Min(STORE_SIZE_MIN)
   @Max(SIZE_MAX)
   sizeBytes?: number | null;
 
