@@ -101,6 +101,16 @@ const builtParsers = {
   },
 };
 
+/**
+ * V8 keeps a program's source in memory, and needs two bytes for every character if a single one is not Latin-1. esbuild
+ * escapes such characters in strings and names, but not in regular expressions and comments.
+ */
+function escapeToAscii(source) {
+  const [unescapable] = /(String\.raw`[^`]*|\\)[\u0080-\uffff]/.exec(source) ?? [];
+  if (unescapable !== undefined) throw new Error(`An escape would change the meaning of: ${unescapable.slice(-80)}`);
+  return source.replaceAll(/[\u0080-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`);
+}
+
 const wanted = process.argv.slice(2);
 const names =
   wanted.length > 0 ? wanted : Object.keys(PROGRAMS).filter((name) => existsSync(join(root, PROGRAMS[name])));
@@ -139,6 +149,7 @@ for (const name of names) {
     plugins: [builtParsers, inlineEmbeddedFiles, foundInside, pureModules],
   });
   for (const { text, location } of warnings) console.error(`bundle: ${location?.file ?? name}: ${text}`);
+  writeFileSync(outfile, escapeToAscii(readFileSync(outfile, 'utf8')));
   const { inputs } = Object.values(metafile.outputs).find(({ entryPoint }) => entryPoint === entry);
   writeFileSync(join(root, `dist/bundle/${name}.licenses.txt`), licensesOf(Object.keys(inputs), root));
   if (name === 'manager') {
