@@ -35,10 +35,11 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'whole-cluster/guide/two-servers.ts',
   },
   {
-    pattern: /^wordpress\.md: (apt install \.\/directorate-\*\.deb|directorate-setup --hosting 10\.0\.0\.80)$/,
-    count: 2,
+    pattern:
+      /^(installation|user-guide|wordpress)\.md: (apt install \.\/directorate-\*\.deb|directorate-setup --hosting --acme letsencrypt)$/,
+    count: 6,
     needs: 'systemd and apt',
-    runBy: 'whole-cluster/guide/two-servers.ts',
+    runBy: 'one-address/setup.ts',
   },
   {
     pattern: /^two-servers\.md: /,
