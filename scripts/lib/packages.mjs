@@ -268,6 +268,11 @@ export const WHOLE_CLUSTER = [
   { package: 'bind9-dnsutils', anyOf: ['/usr/bin/dig'] },
 ];
 
+export const ONE_ADDRESS = [
+  ...WHOLE_CLUSTER,
+  ...['swaks', 'python3'].map((name) => ({ package: name, anyOf: [`/usr/bin/${name}`] })),
+];
+
 /** The programs that the benchmarks compare against, and the lab packages that they need. */
 export const BENCH = [
   KEEPALIVED,

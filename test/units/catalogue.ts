@@ -10,6 +10,7 @@ import { planStages, readProgress, STAGES } from '../whole-cluster/guide/progres
 import { ROUTED_PROVIDER } from '../whole-cluster/routed/scenario.js';
 import { TRIALS } from '../whole-cluster/trials/catalogue.js';
 import type { Unit } from './unit.js';
+import { SCENARIO } from '../one-address/options.js';
 
 const INSTALLING = [
   'packaging',
@@ -117,6 +118,10 @@ function listTrialsAndStages(): Unit[] {
   return [...trials, ...stages, routed];
 }
 
+const ONE_ADDRESS = describeUnit('one-address', SCENARIO.name, 'test/one-address/main.ts', {
+  covers: [...INSTALLING, 'apps/manager/src/load-balancing/addresses', 'docs/wordpress.md'],
+});
+
 const SELF_TEST = describeUnit('lab-self-test', 'self-test', 'lab/src/self-test.ts', { id: 'lab-self-test' });
 
 /** The `needs` of stages depend on the disks that the last run left, so list the units again after each run. */
@@ -125,5 +130,6 @@ export const listProgramUnits = (): Unit[] => [
   SELF_TEST,
   ...listTours(),
   ...listChapters(),
+  ONE_ADDRESS,
   ...listTrialsAndStages(),
 ];

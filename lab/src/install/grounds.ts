@@ -1,12 +1,15 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
+import { USUAL_PHP_EXTENSIONS } from '#libs/contracts';
 import { LocalPrograms, mustRun, Runner } from '../index.js';
 import type { Base } from './machine.js';
 import { INSTALL_STATE, PROJECT, type Wishes } from './wishes.js';
 
 const host = new Runner(new LocalPrograms());
 const MINUTE_MS = 60_000;
+
+export const PHP_PACKAGES = ['fpm', ...Object.values(USUAL_PHP_EXTENSIONS)].map((name) => `php-${name}`);
 
 /** Other packages that the manuals ask an admin to use. */
 const BESIDE = [
@@ -21,8 +24,8 @@ const BESIDE = [
   'needrestart',
   'nfs-kernel-server',
   'quota',
-  'php-fpm',
-  'php-mysql',
+  ...PHP_PACKAGES,
+  'systemd-resolved',
   'mariadb-server',
   'socat',
   'apache2-bin',

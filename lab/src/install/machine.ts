@@ -273,9 +273,9 @@ export class Machine {
   }
 
   /** Runs a line at a terminal, and answers its questions in their order. */
-  answer(line: string, answers: readonly string[]): Promise<string> {
+  answer(line: string, answers: readonly string[], options: ExecOptions = {}): Promise<string> {
     const terminal = ['script', '--quiet', '--return', '--command', `'${line}'`, '/dev/null'].join(' ');
-    return this.run(terminal, { stdin: answers.map((answer) => `${answer}\n`).join('') });
+    return this.run(terminal, { ...options, stdin: answers.map((answer) => `${answer}\n`).join('') });
   }
 
   /** Runs a command line that must fail, and returns its output. */

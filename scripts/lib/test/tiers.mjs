@@ -20,6 +20,7 @@ import {
   SITES,
   STORAGE,
   UPLOADS,
+  ONE_ADDRESS,
   WHOLE_CLUSTER,
 } from '../packages.mjs';
 import { bin, Refusal, STATE } from '../project.mjs';
@@ -199,6 +200,16 @@ export const UNIT_TIERS = [
     setupSeconds: 300,
     typicalSeconds: 90,
     timeoutMinutes: 60,
+  },
+  {
+    name: 'one-address',
+    what: 'one server with one address that does everything, on Debian 13',
+    packages: ONE_ADDRESS,
+    command: node('dist/test/one-address/run.js'),
+    ...scenarios,
+    setupSeconds: 0,
+    typicalSeconds: 1200,
+    timeoutMinutes: 90,
   },
   {
     name: 'whole-cluster',

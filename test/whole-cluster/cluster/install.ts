@@ -1,22 +1,18 @@
 import { mkdir, rm, writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import type { Grounds } from '../../../lab/src/install/grounds.js';
+import { type Grounds, PHP_PACKAGES } from '../../../lab/src/install/grounds.js';
 import { CA_FILE as CA_ON_MANAGER } from '../../../lab/src/install/installation.js';
 import { Machine } from '../../../lab/src/install/machine.js';
 import { USER_MODE_LINUX } from '../../../lab/src/install/user-mode-boot.js';
 import { baseOf, CA_FILE, CLUSTER_DIRECTORY, TOKEN_FILE, WholeCluster } from './cluster.js';
 import { SERVERS, WITNESS } from './layout.js';
+import { SLIM_RSPAMD } from '../../../lab/src/install/slim-rspamd.js';
 
 type Host = Pick<Machine, 'name' | 'address'>;
 
-const SERVER_PACKAGES =
-  `keepalived etcd-server nfs-kernel-server nfs-common quota e2fsprogs drbd-utils nginx-light php-fpm
-  mariadb-server mariadb-backup socat php-mysql proftpd-core proftpd-mod-crypto knot
+const SERVER_PACKAGES = `keepalived etcd-server nfs-kernel-server nfs-common quota e2fsprogs drbd-utils nginx-light
+  mariadb-server mariadb-backup socat ${PHP_PACKAGES.join(' ')} proftpd-core proftpd-mod-crypto knot
   postfix dovecot-imapd dovecot-pop3d dovecot-lmtpd dovecot-sieve rspamd msmtp`.replaceAll(/\s+/g, ' ');
-
-/** With Debian's options, rspamd compiles its patterns for several minutes when it first starts on these servers. */
-export const SLIM_RSPAMD = `mkdir -p /etc/rspamd/local.d && cd /etc/rspamd/local.d && echo example >suffixes &&
-  echo 'disable_hyperscan = true; url_tld = "/etc/rspamd/local.d/suffixes";' >options.inc`;
 
 export async function removeLastRun(): Promise<void> {
   await rm(CLUSTER_DIRECTORY, { recursive: true, force: true });

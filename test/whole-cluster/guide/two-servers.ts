@@ -1,5 +1,5 @@
 /** Follows the guides from two empty hosts to the replacement of a dead server. Only addresses and keys are filled in. */
-import type { Grounds } from '../../../lab/src/install/grounds.js';
+import { type Grounds, PHP_PACKAGES } from '../../../lab/src/install/grounds.js';
 import { Machine } from '../../../lab/src/install/machine.js';
 import { USER_MODE_LINUX } from '../../../lab/src/install/user-mode-boot.js';
 import { type Examples, guideCommand, listCommands } from '../../shared/guides.js';
@@ -13,7 +13,7 @@ import { readJoinKey } from '../cluster/second-server.js';
 import { slowHealthChecks } from '../cluster/setup.js';
 import { obtainCertificate, publishSite } from '../cluster/site.js';
 import { cutEachPower, pullAllCables, pullEachCable, rebootActive } from './failures.js';
-import { describeMemory } from './memory.js';
+import { describeMemory } from '../../../lab/src/install/memory.js';
 import { discardProgress, type Progress, readProgress, saveProgress, type Stage, STAGES } from './progress.js';
 import { VisitedPair } from './visited-pair.js';
 import { expectFenced, startBoards, untilResetByWatchdog, useFenceDevices, useTieBreaker } from './without-witness.js';
@@ -35,6 +35,8 @@ async function installServer(grounds: Grounds, { name, address }: Pick<Machine, 
   const machine = await Machine.make(name, address, baseOf(grounds));
   await machine.receive(grounds.packages);
   if (name !== REPLACEMENT.name) await machine.run('apt install fence-agents');
+  // PHP's packages take many minutes to install once the server has its own, slower kernel.
+  await machine.run(`apt install --no-install-recommends ${PHP_PACKAGES.join(' ')}`);
   await machine.run(`${fromDeployment('apt install')} && sync`);
   await machine.installKernel(USER_MODE_LINUX);
   return machine;

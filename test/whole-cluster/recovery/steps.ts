@@ -4,13 +4,14 @@ import { USER_MODE_LINUX } from '../../../lab/src/install/user-mode-boot.js';
 import { guideCommand } from '../../shared/guides.js';
 import { type ProviderEvent, sendSms } from '../clients/sms.js';
 import { baseOf, outside, RECOVERY_MS, WholeCluster } from '../cluster/cluster.js';
-import { installServer, installWitness, SLIM_RSPAMD } from '../cluster/install.js';
+import { installServer, installWitness } from '../cluster/install.js';
 import { MAILBOX, RECOVERY, ROLE_ADDRESSES, SITE, VIRTUAL_IP } from '../cluster/layout.js';
 import { makeHighlyAvailable } from '../cluster/second-server.js';
 import { deliverThroughForwarder, fetchPage, OPTED_OUT, SITES, until } from './customers.js';
 import { addArchive, interruptBackup, interruptRestore } from './interruptions.js';
 import { viewFromOutside } from './outside-view.js';
 import { KIT_FILE, listObjects } from './storage.js';
+import { SLIM_RSPAMD } from '../../../lab/src/install/slim-rspamd.js';
 
 const GUIDE = 'disaster-recovery.md';
 const LIMIT = { timeoutMs: 4 * RECOVERY_MS };

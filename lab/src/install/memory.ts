@@ -1,4 +1,4 @@
-import type { Machine } from '../../../lab/src/install/machine.js';
+import type { Machine } from './machine.js';
 
 /** Prints the proportional set size in KiB and the name of each process of the product. */
 const LIST_PROCESSES = `cd /sys/fs/cgroup

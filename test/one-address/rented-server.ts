@@ -1,0 +1,110 @@
+import { join } from 'node:path';
+import type { Schemas } from '#libs/api-client';
+import { eventually, waitUnless } from '../../lab/src/checks/expect.js';
+import { mustRun } from '../../lab/src/index.js';
+import { Machine, makeSwitch, SWITCH_ADDRESS, visitor } from '../../lab/src/install/machine.js';
+import { SLIM_RSPAMD } from '../../lab/src/install/slim-rspamd.js';
+import { USER_MODE_LINUX } from '../../lab/src/install/user-mode-boot.js';
+import { INSTALL_STATE } from '../../lab/src/install/wishes.js';
+import { fetchWordpressArchive } from '../../lab/src/programs/wordpress-archive.js';
+import { guideCommand } from '../shared/guides.js';
+import { startTestCa, type TestCa } from '../shared/servers/test-ca.js';
+import { type Grounds, PHP_PACKAGES } from '../../lab/src/install/grounds.js';
+
+const FIRST_ADDRESS = '10.77.0.11';
+export const NEW_ADDRESS = '10.77.0.21';
+export const IPV6_ADDRESS = '2001:db8::11';
+const IPV6_GATEWAY = '2001:db8::100';
+export const DOMAIN = 'blog.example';
+const PATIENCE_MS = 300_000;
+/** The scripts of PHP's packages start thousands of processes, which is slow in User-Mode Linux. */
+export const WITH_APT = { timeoutMs: 2_400_000 };
+
+/** As at many providers, the IPv4 address is a /32, and the gateway is outside of it. */
+const renderInterfaces = (address: string): string => `auto vec0
+iface vec0 inet static
+  address ${address}/32
+  gateway ${SWITCH_ADDRESS}
+iface vec0 inet6 static
+  address ${IPV6_ADDRESS}/64
+  gateway ${IPV6_GATEWAY}
+`;
+
+/** Cloud images have systemd-resolved on port 53. Its upstream is the name server of the test's CA. */
+const USE_RESOLVED = `apt install systemd-resolved && echo DNS=${SWITCH_ADDRESS}:8053 >>/etc/systemd/resolved.conf &&
+  systemctl restart systemd-resolved`;
+
+/** The setup and the agent still install the rest. The units are masked meanwhile, as the agent would do. */
+const PREINSTALL = `units='mariadb mariadb.socket postfix dovecot rspamd' && systemctl mask $units &&
+  apt install --no-install-recommends ${PHP_PACKAGES.join(' ')} mariadb-server postfix dovecot-{imapd,pop3d,lmtpd,sieve} rspamd &&
+  systemctl unmask $units && systemctl disable $units`;
+
+/** A server as a provider hands it over, with the packages installed. The switch plays the rest of the Internet. */
+export class RentedServer {
+  address = FIRST_ADDRESS;
+
+  private constructor(
+    readonly machine: Machine,
+    readonly ca: TestCa,
+    /** Holds the files of the clients. */
+    readonly directory: string,
+  ) {}
+
+  static async rent({ base, packages }: Grounds, isPreinstalled: boolean): Promise<RentedServer> {
+    const wordpress = await fetchWordpressArchive(join(INSTALL_STATE, '..'));
+    await makeSwitch();
+    await mustRun(visitor, ['ip', 'address', 'add', `${IPV6_GATEWAY}/64`, 'dev', 'br0', 'nodad']);
+    const machine = await Machine.make('server', FIRST_ADDRESS, base);
+    const ca = await startTestCa(visitor, base.work, { clientAddress: SWITCH_ADDRESS, siteAddress: FIRST_ADDRESS });
+    await machine.receive([...packages, wordpress, join(base.work, 'pebble-ca.pem')]);
+    await machine.run(`install -D -m 644 -t /srv/imports wordpress.tar.gz && ${SLIM_RSPAMD}`);
+    await machine.run(guideCommand('wordpress.md', 'apt install'));
+    if (isPreinstalled) await machine.run(PREINSTALL, WITH_APT);
+    await machine.installKernel(USER_MODE_LINUX);
+    await machine.run('cat >interfaces && ifdown vec0 && mv interfaces /etc/network && ifup vec0', {
+      stdin: renderInterfaces(FIRST_ADDRESS),
+    });
+    await machine.run(USE_RESOLVED);
+    return new RentedServer(machine, ca, base.work);
+  }
+
+  /** Runs a `directorate` command as root on the server. */
+  cli(words: string, stdin = ''): Promise<string> {
+    return this.machine.run(`directorate ${words}`, { stdin, ...WITH_APT });
+  }
+
+  async show<T>(words: string): Promise<T> {
+    return JSON.parse(await this.cli(`${words} --output json`)) as T;
+  }
+
+  /** Repeats a check until it no longer throws. */
+  async until(what: string, check: () => Promise<unknown>): Promise<void> {
+    await eventually(what, PATIENCE_MS, () => check().then(() => true), 3000);
+  }
+
+  untilHealthy(): Promise<void> {
+    return this.until('a healthy cluster', async () => {
+      const { state, reason } = await this.show<Schemas['HealthView']>('health');
+      waitUnless(state === 'up', reason);
+    });
+  }
+
+  async reboot(): Promise<void> {
+    await this.machine.shutDown();
+    await this.machine.boot();
+  }
+
+  /** The provider gives the server another address. The test's SSH client knows only the first, so it is redirected. */
+  async bootAt(address: string): Promise<void> {
+    await this.machine.run('cat >/etc/network/interfaces', { stdin: renderInterfaces(address) });
+    await this.machine.shutDown();
+    const redirect = `ip daddr ${FIRST_ADDRESS} tcp dport 22 dnat to ${address}`;
+    await mustRun(visitor, [
+      'nft',
+      `table ip ssh { chain output { type nat hook output priority -100; ${redirect}; }; }`,
+    ]);
+    await this.ca.changeDns('set-default-ipv4', { ip: address });
+    this.address = address;
+    await this.machine.boot();
+  }
+}
