@@ -142,7 +142,9 @@ describe.runIf(process.getuid?.() === 0)('the Debian packages', () => {
 
   it('run every service of the manager as the user directorate in the same sandbox', async () => {
     const units = join(root, 'usr/lib/systemd/system');
-    const services = (await readdir(units)).filter((name) => /^directorate-(?!agent|shutdown).*\.service$/.test(name));
+    const services = (await readdir(units)).filter((name) =>
+      /^directorate-(?!agent|firewall|shutdown).*\.service$/.test(name),
+    );
     expect(services).toHaveLength(5);
     for (const service of services) {
       const sandbox = await readFile(join(units, `${service}.d/sandbox.conf`), 'utf8');

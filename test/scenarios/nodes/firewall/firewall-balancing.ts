@@ -3,19 +3,20 @@ import { eventually, expect, expectEqual, type Measure, PATIENCE_MS } from '../.
 import { mustRun } from '../../../../lab/src/programs/runner.js';
 import { RESPONDER_PORT } from '../../support/agent.js';
 import { ScenarioCluster } from '../../support/cluster.js';
-import { CLIENT, DIRECTOR, member, NODE_A, NODE_C, virtualIp } from '../../support/machines.js';
+import { CLIENT, DIRECTOR, NODE_A, NODE_C, type ScenarioMember, virtualIp } from '../../support/machines.js';
 import type { Suite } from '../../support/scenario.js';
 import { makeService, removeService, type ServiceInput, untilUp } from '../../support/service.js';
 import { echo, HeldConnections } from '../../support/traffic.js';
 import { canConnect, runCli, turnOn } from './firewall-steps.js';
 
-const SECOND = member('second', 21, 'director', 'guest');
-const common = { port: RESPONDER_PORT, servers: [{ member: NODE_A }] };
+/** It is also the server behind the tunnel, which needs the guest's kernel. */
+const SECOND: ScenarioMember = { ...NODE_A, roles: ['director', 'app-server'] };
+const common = { port: RESPONDER_PORT, servers: [{ member: NODE_C }] };
 const DIRECT: ServiceInput = { ...common, name: 'direct', method: 'direct-routing', address: virtualIp('ipv4', 1) };
 const OTHERS: readonly ServiceInput[] = [
   { ...DIRECT, name: 'udp', protocol: 'udp', address: virtualIp('ipv6', 1), health: { checks: [{ kind: 'tcp' }] } },
-  { ...common, name: 'tunnel', method: 'tunneling', address: virtualIp('ipv4', 2) },
-  { ...common, name: 'nat', method: 'masquerading', address: virtualIp('ipv4', 3), servers: [{ member: NODE_C }] },
+  { ...common, name: 'tunnel', method: 'tunneling', address: virtualIp('ipv4', 2), servers: [{ member: SECOND }] },
+  { ...common, name: 'nat', method: 'masquerading', address: virtualIp('ipv4', 3) },
 ];
 
 async function proveMethods(cluster: ScenarioCluster, measure: Measure): Promise<void> {
@@ -25,9 +26,15 @@ async function proveMethods(cluster: ScenarioCluster, measure: Measure): Promise
     await echo(cluster, service.address, RESPONDER_PORT, service.protocol === 'udp' ? 'datagram' : 'echo');
     if (service !== DIRECT) await removeService(cluster, id);
   }
-  expect(!(await canConnect(cluster.client, NODE_A.ipv4, RESPONDER_PORT)), 'a client reaches a real server directly');
+  expect(!(await canConnect(cluster.client, NODE_C.ipv4, RESPONDER_PORT)), 'a client reaches a real server directly');
   await eventually("the director to see the client's FIN", PATIENCE_MS, async () => {
-    const entries = (await cluster.ipvsadm('-Lnc')).split('\n').filter((line) => line.includes(`${CLIENT.ipv4}:`));
+    const tables = await Promise.all(
+      [DIRECTOR, SECOND].map((one) => mustRun(cluster.machine(one), ['ipvsadm', '-Lnc'])),
+    );
+    const entries = tables
+      .join('')
+      .split('\n')
+      .filter((line) => line.includes(`${CLIENT.ipv4}:`));
     return entries.length > 0 && entries.every((line) => !line.includes('ESTABLISHED'));
   });
   measure('direct routing, UDP over IPv6, a tunnel and masquerading work, and closed connections end on the director');
@@ -89,7 +96,7 @@ async function proveFailover(cluster: ScenarioCluster, measure: Measure): Promis
   measure('VRRP by multicast and connection sync pass, and open connections survive a failover');
 }
 
-/** Two directors and two real servers, all with the firewall on. */
+/** Two directors and a real server, all with the firewall on. */
 export const firewallBalancing: Suite<ScenarioCluster> = {
   name: 'firewalled-directors',
   file: 'test/scenarios/nodes/firewall/firewall-balancing.ts',
@@ -106,7 +113,7 @@ export const firewallBalancing: Suite<ScenarioCluster> = {
       },
     },
   ],
-  up: (place) => ScenarioCluster.up({ ...place, only: { name: 'dfwb', members: [DIRECTOR, SECOND, NODE_A, NODE_C] } }),
+  up: (place) => ScenarioCluster.up({ ...place, only: { name: 'dfwb', members: [DIRECTOR, SECOND, NODE_C] } }),
   traces: (cluster) => cluster.traces(),
   down: (cluster) => cluster.down(),
 };
