@@ -4,7 +4,6 @@ import { type DocumentSections, type ServedProxy, TRUSTED_PROXIES_MAX } from '#l
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import type { SectionSteps } from '../../fleet/machine-documents/section-steps.js';
 import { preparedRows } from '../../platform/database/prepared.js';
-import { listAddressOwners } from '../../redundancy/groups/role-addresses.js';
 import type { RoleSources } from '../../redundancy/sources/role-sources.js';
 import { isInAnyNetwork, toCidr } from '../model/proxy-networks.js';
 import { listNetworks, readProxyLists, readTrustedProxies, type TrustedProxySpec } from '../model/trusted-proxy.js';
@@ -25,7 +24,8 @@ export async function readProxySections(
     [specs.flatMap((spec) => spec.sites)],
   );
   const appServers = context.machines.filter(({ roles }) => roles.includes('app-server'));
-  const own = listAddressOwners(await roleSources.read(tx, context), context, []).flatMap(({ addresses }) => addresses);
+  const holders = [...context.machines, ...(await roleSources.read(tx, context))];
+  const own = holders.flatMap(({ addresses }) => addresses).concat(context.virtualIps, context.quorumIp ?? []);
   const ownAddresses = [...new Set(own.map(({ address }) => address))].sort();
   const trustedProxies = specs.map((spec): ServedProxy => {
     const networks = listNetworks(spec, lists.get(spec.listUrl));
