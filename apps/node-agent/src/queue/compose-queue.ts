@@ -3,7 +3,7 @@ import type { CoreContext } from '../context.js';
 import type { CopyCheck } from '../identity/copy-check.js';
 import { isManagerReady } from './manager-readiness.js';
 import { QueueConnection, type QueueConnectionOptions } from './queue-connection.js';
-import { knockAtManager } from './knock-at-manager.js';
+import { knockAtManager } from '../shared/knock-at-manager.js';
 
 /**
  * BullMQ is slow to load, so it is imported only when there is a manager to connect to, after the node's state is

@@ -3,8 +3,7 @@ import { type CommandPayload, type FirewallExamination, firewallPlanKey, type Ma
 import { BackgroundProcesses, type CommandRunner } from '#libs/host';
 import type { FeatureContext } from '../../context.js';
 import type { Feature } from '../../feature.js';
-import { knockAtManager } from '../../queue/knock-at-manager.js';
-import type { QueueConnection } from '../../queue/queue-connection.js';
+import { knockAtManager } from '../../shared/knock-at-manager.js';
 import { oneLine } from '../../shared/one-line.js';
 import { StateDirectory } from '../../shared/state-directory.js';
 import { findCutOff } from './find-cut-off.js';
@@ -19,8 +18,13 @@ import { SshPorts } from './ssh-ports.js';
 const KNOCK_MS = 60_000;
 const [PLAN_PATIENCE_MS, PLAN_POLL_MS] = [8000, 200];
 
+interface Queue {
+  status(): { readonly isConnected: boolean; readonly address: string | null };
+  read(key: string): Promise<string | null>;
+}
+
 /** The node's firewall. */
-export function firewallFeature(context: FeatureContext, queue: QueueConnection) {
+export function firewallFeature(context: FeatureContext, queue: Queue) {
   const { config, host, directory, bootId, clock } = context;
   const files = new FirewallFiles(new StateDirectory(directory.pathOf('firewall')), new BackgroundProcesses(), bootId);
   const part = new FirewallPart({ commands: host.commands, files, clock, isSuspended: config.isFirewallSuspended });
