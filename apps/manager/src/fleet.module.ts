@@ -8,6 +8,7 @@ import { NotificationModule } from './monitoring/notification/notification.modul
 import { HealthModule } from './monitoring/health/health.module.js';
 import { SizingModule } from './monitoring/sizing/sizing.module.js';
 import { MaintenanceModule } from './nodes/maintenance/maintenance.module.js';
+import { OverlayModule } from './nodes/overlay/overlay.module.js';
 import { MetricsModule } from './monitoring/metrics/metrics.module.js';
 import { NodesModule } from './nodes/core/nodes.module.js';
 import { ObservationsModule } from './fleet/observations/observations.module.js';
@@ -27,6 +28,7 @@ import { WebhooksModule } from './monitoring/webhooks/webhooks.module.js';
     SizingModule,
     NodesModule,
     MaintenanceModule,
+    OverlayModule,
     StatisticsApiModule,
     MetricsModule,
     WebhooksModule,

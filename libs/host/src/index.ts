@@ -6,7 +6,7 @@ export { InstalledUnits, type UnitState } from './systemd/installed-units.js';
 export { findUser } from './processes/find-user.js';
 export { projectsOf, setProject } from './storage/directory-project.js';
 export { guardAgainstLinks } from './storage/link-guard.js';
-export { missingPackagesOf } from './storage/installed.js';
+export { missingPackagesOf } from './command/installed.js';
 export { wrapCommand, type CommandLine, type ProcessUser, type RunAs } from './processes/run-as.js';
 export { SupervisedProcess, type SupervisedProcessOptions } from './processes/supervised-process.js';
 export { createLinuxHost, type Host } from './host.js';

@@ -14,6 +14,7 @@ import { FailoverModule } from '../load-balancing/failover/failover.module.js';
 import { LoadBalancingModule } from '../load-balancing/services/load-balancing.module.js';
 import { SiteMailModule } from '../mail/mail.module.js';
 import { NodesModule } from '../nodes/core/nodes.module.js';
+import { OverlayModule } from '../nodes/overlay/overlay.module.js';
 import { DatabaseModule } from '../platform/database/database.module.js';
 import { SecretsModule } from '../platform/secrets/secrets.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
@@ -48,6 +49,7 @@ import { HighAvailabilityController } from './high-availability.controller.js';
     LoadBalancingModule,
     SiteMailModule,
     NodesModule,
+    OverlayModule,
     DatabaseModule,
     SecretsModule,
     AlarmsModule,

@@ -13,7 +13,7 @@ import {
   tunnelAddressOf,
 } from '#libs/net';
 import type { CommandRunner } from '../command/command-runner.js';
-import { missingPackagesOf } from '../storage/installed.js';
+import { missingPackagesOf } from '../command/installed.js';
 import { deviceIndexOf } from './own-devices.js';
 
 const NAMESPACE = 'directorate-overlay';

@@ -13,7 +13,7 @@ import {
 import type { CommandRunner } from '../command/command-runner.js';
 import { wrapCommand, type RunAs } from '../processes/run-as.js';
 import { freshViewOf } from './fresh-view.js';
-import { missingPackagesOf } from './installed.js';
+import { missingPackagesOf } from '../command/installed.js';
 import { makeExternalDirectory } from './external-directory.js';
 import { guardAgainstLinks } from './link-guard.js';
 import { AS_ROOT, type Ending, runRsync, serveRsync } from './rsync-process.js';

@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { DomainError } from '#libs/errors';
 import { COPYING_PROGRAMS, mirrorArguments, missingPackagesText, senderSettings, VANISHED } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
-import { missingPackagesOf } from './installed.js';
+import { missingPackagesOf } from '../command/installed.js';
 import { AS_ROOT, type Ending, type RsyncRun, runRsync, serveRsync } from './rsync-process.js';
 
 const SYNC_MS = 300_000;

@@ -19,7 +19,7 @@ import {
 } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
 import { atOnce } from '../files/at-once.js';
-import { missingPackagesOf } from './installed.js';
+import { missingPackagesOf } from '../command/installed.js';
 import { areAllStalled } from './stalled-connections.js';
 import type { MountAnswer, MountPort, DiskSpace } from './storage-ports.js';
 import { errorOutputOf } from '../command/command-failed.js';

@@ -27,7 +27,7 @@ import { syncDirectory } from '../files/whole-file.js';
 import type { ModulePort } from '../network/network-port.js';
 import { killUsersOf } from './directory-users.js';
 import { loopsOf, losetup, sizeImage } from './image-file.js';
-import { missingPackagesOf } from './installed.js';
+import { missingPackagesOf } from '../command/installed.js';
 import { foreignExports } from './linux-store-server.js';
 import { readMounts } from './linux-mounts.js';
 import { NfsServer } from './nfs-server.js';

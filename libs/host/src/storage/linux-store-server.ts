@@ -32,7 +32,7 @@ import type { ModulePort } from '../network/network-port.js';
 import { wrapCommand } from '../processes/run-as.js';
 import { projectsOf } from './directory-project.js';
 import { sizeImage } from './image-file.js';
-import { missingPackagesOf } from './installed.js';
+import { missingPackagesOf } from '../command/installed.js';
 import { guardAgainstLinks } from './link-guard.js';
 import { readMounts, unmount } from './linux-mounts.js';
 import { NfsServer } from './nfs-server.js';

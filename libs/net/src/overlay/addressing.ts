@@ -23,7 +23,7 @@ export function isInOverlay(address: string, networks: OverlayNetworks | null | 
   return networks ? isInNetwork(address, networks[family], OVERLAY_PREFIX_LENGTHS[family]) : false;
 }
 
-/** The MAC follows from the host number, so that a node can tell which director has sent a packet. */
+/** The MAC follows from the host number, so that a node knows which director has sent a packet. */
 export const overlayMacOf = (hostNumber: number): string =>
   `02:44:52:00:00:${hostNumber.toString(16).padStart(2, '0')}`;
 

@@ -3,7 +3,7 @@ import { canonicalAddress, familyOf } from '#libs/domain';
 
 /** The WireGuard device, which carries the VXLAN packets. */
 export const TUNNEL_DEVICE = 'dwg0';
-/** Keeps the way open through NAT and stateful firewalls, and tells a peer of a changed address. */
+/** Keeps the way open through NAT and stateful firewalls, and notifies a peer of a changed address. */
 const KEEPALIVE_SECONDS = 15;
 
 /** A node's address on the WireGuard device. It exists only in that device's network namespace. */

@@ -33,10 +33,6 @@ import { JoinKeysController } from './join-keys.controller.js';
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { NodeNetworkController } from '../network/node-network.controller.js';
 import { NodeNetwork } from '../network/node-network.service.js';
-import { OverlayDocuments } from '../overlay/overlay-documents.js';
-import { OverlayWatch } from '../overlay/overlay-watch.js';
-import { OverlayController } from '../overlay/overlay.controller.js';
-import { OverlayService } from '../overlay/overlay.service.js';
 import { NodeAnswers } from './node-answers.js';
 import { NodeJoiningService } from './node-joining.service.js';
 import { NodeTestEntity, NodeTestRepository } from '../joining/node-test.repository.js';
@@ -113,7 +109,6 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     NodesController,
     NodeTestsController,
     NodeNetworkController,
-    OverlayController,
     PackageInstallationsController,
     JoinKeysController,
     JoinRequestsController,
@@ -135,21 +130,10 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     NodeNetwork,
     NodeViews,
     NodesService,
-    OverlayDocuments,
-    OverlayService,
-    OverlayWatch,
     PackageInstallations,
     QuarantineService,
     QueueAlarms,
   ],
-  exports: [
-    NodeAnswers,
-    NodeExaminer,
-    NodeJoiningService,
-    NodeNetwork,
-    NodesService,
-    OverlayService,
-    PackageInstallations,
-  ],
+  exports: [NodeAnswers, NodeExaminer, NodeJoiningService, NodeNetwork, NodesService, PackageInstallations],
 })
 export class NodesModule {}

@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { FIXED_PATH } from '../command/command-runner.js';
+import { FIXED_PATH } from './command-runner.js';
 import { atOnce } from '../files/at-once.js';
 
 /** Returns the packages of those programs that are not found in the fixed PATH. */
