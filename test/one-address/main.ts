@@ -19,7 +19,7 @@ async function runScenario(): Promise<void> {
   say('Try the setup while things are in its way');
   await expectRefusedSetup(server);
   say('Command 2: set the server up');
-  console.log(await setUp(server));
+  say(`\n${await setUp(server)}`);
 
   const checks = new Map<string, Check>();
   const offer = async (what: string, add: (server: RentedServer) => Promise<Check>): Promise<void> => {

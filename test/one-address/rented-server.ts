@@ -9,7 +9,7 @@ import { INSTALL_STATE } from '../../lab/src/install/wishes.js';
 import { fetchWordpressArchive } from '../../lab/src/programs/wordpress-archive.js';
 import { guideCommand } from '../shared/guides.js';
 import { startTestCa, type TestCa } from '../shared/servers/test-ca.js';
-import { type Grounds, PHP_PACKAGES } from '../../lab/src/install/grounds.js';
+import { type Grounds, INSTALL_PHP } from '../../lab/src/install/grounds.js';
 
 const FIRST_ADDRESS = '10.77.0.11';
 export const NEW_ADDRESS = '10.77.0.21';
@@ -36,7 +36,7 @@ const USE_RESOLVED = `apt install systemd-resolved && echo DNS=${SWITCH_ADDRESS}
 
 /** The setup and the agent still install the rest. The units are masked meanwhile, as the agent would do. */
 const PREINSTALL = `units='mariadb mariadb.socket postfix dovecot rspamd' && systemctl mask $units &&
-  apt install --no-install-recommends ${PHP_PACKAGES.join(' ')} mariadb-server postfix dovecot-{imapd,pop3d,lmtpd,sieve} rspamd &&
+  ${INSTALL_PHP} mariadb-server postfix dovecot-{imapd,pop3d,lmtpd,sieve} rspamd &&
   systemctl unmask $units && systemctl disable $units`;
 
 /** A server as a provider hands it over, with the packages installed. The switch plays the rest of the Internet. */

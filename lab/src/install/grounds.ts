@@ -10,6 +10,8 @@ const host = new Runner(new LocalPrograms());
 const MINUTE_MS = 60_000;
 
 export const PHP_PACKAGES = ['fpm', ...Object.values(USUAL_PHP_EXTENSIONS)].map((name) => `php-${name}`);
+/** Run this while the machine is a container. PHP's packages take many minutes to install in User-Mode Linux. */
+export const INSTALL_PHP = `apt install --no-install-recommends ${PHP_PACKAGES.join(' ')}`;
 
 /** Other packages that the manuals ask an admin to use. */
 const BESIDE = [

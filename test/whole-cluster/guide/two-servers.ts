@@ -1,5 +1,5 @@
 /** Follows the guides from two empty hosts to the replacement of a dead server. Only addresses and keys are filled in. */
-import { type Grounds, PHP_PACKAGES } from '../../../lab/src/install/grounds.js';
+import { type Grounds, INSTALL_PHP } from '../../../lab/src/install/grounds.js';
 import { Machine } from '../../../lab/src/install/machine.js';
 import { USER_MODE_LINUX } from '../../../lab/src/install/user-mode-boot.js';
 import { type Examples, guideCommand, listCommands } from '../../shared/guides.js';
@@ -35,8 +35,7 @@ async function installServer(grounds: Grounds, { name, address }: Pick<Machine, 
   const machine = await Machine.make(name, address, baseOf(grounds));
   await machine.receive(grounds.packages);
   if (name !== REPLACEMENT.name) await machine.run('apt install fence-agents');
-  // PHP's packages take many minutes to install once the server has its own, slower kernel.
-  await machine.run(`apt install --no-install-recommends ${PHP_PACKAGES.join(' ')}`);
+  await machine.run(INSTALL_PHP);
   await machine.run(`${fromDeployment('apt install')} && sync`);
   await machine.installKernel(USER_MODE_LINUX);
   return machine;

@@ -12,6 +12,7 @@ import { addArchive, interruptBackup, interruptRestore } from './interruptions.j
 import { viewFromOutside } from './outside-view.js';
 import { KIT_FILE, listObjects } from './storage.js';
 import { SLIM_RSPAMD } from '../../../lab/src/install/slim-rspamd.js';
+import { INSTALL_PHP } from '../../../lab/src/install/grounds.js';
 
 const GUIDE = 'disaster-recovery.md';
 const LIMIT = { timeoutMs: 4 * RECOVERY_MS };
@@ -71,6 +72,7 @@ export async function recover(disaster: Disaster): Promise<Machine> {
   const server = await Machine.make(RECOVERY.first.name, RECOVERY.first.address, baseOf(lost.grounds));
   await server.receive([...lost.grounds.packages, KIT_FILE]);
   await server.run(SLIM_RSPAMD);
+  await server.run(INSTALL_PHP);
   await server.run(guideCommand(GUIDE, 'apt install'));
   await bootOwnKernel(server);
   const command = `${guideCommand(GUIDE, 'directorate-manager recover recovery-kit.json --address', EXAMPLES)} --yes`;
