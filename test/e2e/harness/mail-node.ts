@@ -5,6 +5,7 @@ import {
   type MachineState,
   machineState,
   type ObservedMailServer,
+  type ObservedPhp,
   type ObservedWriterRole,
 } from '#libs/contracts';
 import { HandMachine } from './hand-machine.js';
@@ -60,6 +61,7 @@ export class MailNode {
   holderId: string | null = null;
   /** Set for a node that does not get its newest documents. */
   stuckAt: { appliedRevision: number } | null = null;
+  php: ObservedPhp | undefined;
   private reporter: NodeJS.Timeout | undefined;
 
   private constructor(readonly machine: HandMachine) {}
@@ -90,7 +92,7 @@ export class MailNode {
       const ofMail = id === undefined ? {} : { mailServer: { ...mailServer, isSingle }, writerRoles };
       return machine.report(
         redis,
-        machine.machineReport({ ...facts, addresses: observed, ...ofMail, ...node.stuckAt }),
+        machine.machineReport({ ...facts, addresses: observed, php: node.php, ...ofMail, ...node.stuckAt }),
       );
     };
     await machine.work(async ({ commandId, type, payload }) => {
