@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { familyOf } from '#libs/domain';
+import { DETOUR_TAG, PANEL_TAG } from '../../high-availability/rules/facts.js';
 
 export interface NewNode {
   readonly id: string;
@@ -12,6 +13,8 @@ export interface NewNode {
  * to join. Stores and database services stay without a node, as after a forced removal, until their data is recovered.
  */
 export async function replaceNodes(tx: EntityManager, node: NewNode): Promise<void> {
+  // These would send the panel and the sites to addresses that only the pair had.
+  await tx.query('DELETE FROM virtual_service WHERE tags && $1', [[PANEL_TAG, DETOUR_TAG]]);
   await moveRealServers(tx, node);
   await tx.query(
     `UPDATE sms_link SET revision = revision + 1, spec = spec || jsonb_build_object('heldBy', NULL, 'nodeIds',
