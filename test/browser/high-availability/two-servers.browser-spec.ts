@@ -6,6 +6,7 @@ import { setUpFirstServer } from '../../../apps/manager/src/setup/first-server.j
 import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { Stores } from '../../e2e/harness/stores.js';
+import { runCli } from '../../e2e/redundancy/command-line.js';
 import { PlayedServers, startManager } from '../../e2e/redundancy/played-server.js';
 import { openBrowser, originOf, takePicture, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
@@ -80,5 +81,34 @@ describe('the wizard for two servers', () => {
     await button('Cancel run').click();
     await page.getByRole('dialog').getByRole('button', { name: 'Cancel run' }).click();
     await page.getByRole('heading', { name: /Pair server-1 with server-2 Cancelled/ }).waitFor();
+  });
+
+  it("asks for a new address for sites at the server's own, and for no other with the overlay", async () => {
+    tellPageOnFailure(page);
+    for (const line of [
+      'login',
+      'addresses add 10.77.0.1 --node server-1',
+      'sites add shop.example --user shop --address 10.77.0.1',
+    ])
+      await runCli(manager, stores, line, 0);
+    await page.reload();
+    await button('Make highly available…').click();
+    await page.getByLabel('Join key of the new host').fill(servers.all[1]?.joinKey ?? '');
+    await page.getByLabel('New address for the sites').fill(' 10.77.0.81, ');
+    await expectFit(page, 'two-servers-one-address');
+    await page.getByLabel('encrypted overlay network').check();
+    expect(await page.getByLabel('for the manager').count()).toBe(0);
+    await button('Check').click();
+    await page.getByText('Offer the panel and the API at 10.77.0.81').waitFor();
+    await page.getByText('change A from 10.77.0.1 to 10.77.0.81').waitFor();
+  });
+
+  it("says on a node's page why its network cannot be tested", async () => {
+    tellPageOnFailure(page);
+    await page.goto(`/panel/nodes/${servers.all[0]?.id ?? ''}`);
+    await page.getByRole('tab', { name: 'Network' }).click();
+    await button('Test network').click();
+    await page.getByText('No other node is a director.').waitFor();
+    await expectFit(page, 'node-network-test');
   });
 });

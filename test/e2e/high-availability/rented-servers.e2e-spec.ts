@@ -24,7 +24,7 @@ let witness: PlayedServer;
 const provider = { passesOverlay: false, routesSites: false, refused: undefined as PlayedServer | undefined };
 
 const cli = (line: string, expected = 0): Promise<string> => runCli(manager, stores, line, expected);
-const soon = (check: () => unknown): Promise<unknown> => vi.waitFor(check, { timeout: 400_000, interval: 1000 });
+const soon = (check: () => unknown): Promise<unknown> => vi.waitFor(check, { timeout: 240_000, interval: 1000 });
 const enable = (flags: string, expected = 0): Promise<string> =>
   cli(`ha enable ${second.joinKey} --witness ${witness.joinKey} ${flags}`, expected);
 async function expectWait(words: string): Promise<void> {
@@ -153,7 +153,7 @@ describe('a server with one address, at a provider that routes', { timeout: 600_
       [`--site-address ${SITES},${OTHER} --mail-address ${MAIL}`, 'only one IPv4 address'],
       [`--site-address ${OLD} --mail-address ${MAIL}`, 'cannot move'],
       [`${PUBLIC} --no-overlay`, 'Give one free address'],
-      [`${PUBLIC} --addresses 10.213.74.2`, 'not free in the overlay'],
+      [`${PUBLIC} --overlay --addresses 10.213.74.2`, 'not free in the overlay'],
     ] as const)
       expect(await enable(flags, 5)).toContain(words);
   });
@@ -228,7 +228,7 @@ describe('a server with one address, at a provider that routes', { timeout: 600_
     const fresh = await servers.add('server-3', '10.80.0.14');
     const replace = `ha replace server-1 ${fresh.joinKey} --skip-drill`;
     await first.powerOff();
-    await soon(() => cli(`${replace} --dry-run`));
+    expect(await soon(() => cli(`${replace} --dry-run`))).toContain(`${OLD} was the own address`);
     await cli(`${replace} --wait 500`);
     expect(fresh.node?.state?.realServer).toContainEqual({ method: 'direct-routing', virtualIp: SITES });
     expect(fresh.node?.state?.sections?.storeReplica?.address).toMatch(/^10\.213\.74\./);

@@ -132,6 +132,7 @@ export class PlayedServer {
     };
     // An agent names its sections only after its first document.
     node.more = { ...abilities, ...(node.state === null ? { sections: [] } : this.describeWork(node.state)) };
+    node.voting = { ...node.voting, id: node.state?.sections?.arbiter?.id };
     const pair = node.state?.sections?.managerPair;
     if (pair === undefined || !this.holds(pair.id)) return;
     const order = { pairId: pair.id, machineId: this.id, mode: pair.isEnding ? 'alone' : 'active', epoch: 0 };

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { SFTP_PORT, SMS_PORTS } from '#libs/contracts';
+import { PROXY_PROTOCOL_PORTS, SFTP_PORT, SMS_PORTS } from '#libs/contracts';
 import { HEALTH_PATH } from '#libs/sites';
 import { ServiceConditions } from '../databases/status/service-conditions.js';
 import { readDnsService } from '../dns/dns-service.entity.js';
@@ -10,6 +10,7 @@ import { ObservationsService } from '../fleet/observations/observations.js';
 import { serverStatusIn } from '../fleet/observations/observed-status.js';
 import { Reports } from '../fleet/node-reports/reports.js';
 import { balances, SiteServices } from '../sites/core/site-services.js';
+import { readTrustedProxies } from '../sites/model/trusted-proxy.js';
 import { StoreEntity } from '../storage/model/store.entity.js';
 import { Failover } from '../load-balancing/failover/failover.service.js';
 import { RealServerEntity } from '../load-balancing/services/real-server.entity.js';
@@ -52,6 +53,7 @@ export class FactsReader {
       `SELECT id, virtual_ip AS address FROM site WHERE state <> 'archived' ORDER BY id`,
     );
     const uploadPorts = await this.siteServices.readFurtherPorts(reader);
+    const hasProxyPorts = (await readTrustedProxies(reader)).some(({ spec }) => spec.type === 'proxy-protocol');
     const snapshot = await this.roles.snapshot();
     const { tieBreaker } = snapshot.settings.spec;
     return {
@@ -74,8 +76,13 @@ export class FactsReader {
       virtualIps: virtualIps.map(({ address }) => address),
       nodeAddresses,
       addressProviders,
+      movableAddresses: snapshot.settings.spec.movableAddresses ?? [],
       sites,
-      sitePorts: [...WEB_PORTS, ...uploadPorts.filter((port) => port === SFTP_PORT)],
+      sitePorts: [
+        ...WEB_PORTS,
+        ...uploadPorts.filter((port) => port === SFTP_PORT),
+        ...(hasProxyPorts ? Object.values(PROXY_PROTOCOL_PORTS) : []),
+      ],
       dnsAddresses: (await readDnsService(reader))?.spec.addresses ?? [],
     };
   }
@@ -115,7 +122,10 @@ export class FactsReader {
         tags: service.tags,
         addresses,
         balances: (port) => balances(service, port),
-        role: hasSites && hasPort([...WEB_PORTS, ...uploadPorts]) ? 'app-server' : otherRole,
+        role:
+          hasSites && hasPort([...WEB_PORTS, ...Object.values(PROXY_PROTOCOL_PORTS), ...uploadPorts])
+            ? 'app-server'
+            : otherRole,
         hasVisitors: hasSites && siteAddresses.size > 0 && hasPort(WEB_PORTS) && service.isEnabled,
         servers: servers
           .filter(({ virtualServiceId }) => virtualServiceId === service.id)

@@ -64,6 +64,8 @@ export interface Facts {
   readonly virtualIps: readonly string[];
   readonly nodeAddresses: readonly NodeAddress[];
   readonly addressProviders: readonly ViewedProvider[];
+  /** The addresses of which the admin has said that they move without an address provider. */
+  readonly movableAddresses: readonly string[];
   readonly sites: readonly { readonly id: string; readonly address: string }[];
   /** The TCP ports of sites whose connections can be balanced one by one. */
   readonly sitePorts: readonly number[];

@@ -71,7 +71,10 @@ function findProviderObstacles(facts: Facts, layout: Layout): string[] {
   const { first, second, overlay } = layout;
   const addresses = listPublicAddresses(facts, layout);
   const stuck = addresses.filter(
-    (one) => findProvider(one, facts) === undefined && isRoutedKind(findNetworkKind([first, second], one)),
+    (one) =>
+      findProvider(one, facts) === undefined &&
+      !facts.movableAddresses.includes(one) &&
+      isRoutedKind(findNetworkKind([first, second], one)),
   );
   const members = facts.nodes.filter(({ id }) => id === first.id || id === second.id);
   return [

@@ -1,6 +1,6 @@
 import { isInOverlay, overlayPrefixOf } from '#libs/net';
 import { findProvider } from '../../fleet/machine-documents/routed-addresses.js';
-import type { Facts } from './facts.js';
+import { type Facts, listNodeAddresses } from './facts.js';
 import { assignAddresses, type Layout } from './layout.js';
 import { install, MAIL_PAUSE, step, when } from './planned-step.js';
 import { choosePanelAddress, hasInternalManager, listAddressMoves, listPublicAddresses } from './public-addresses.js';
@@ -82,6 +82,10 @@ export function listNetworkNotes(facts: Facts, layout: Layout): string[] {
     ...when(
       lost === null && hasInternalManager(facts, layout) && choosePanelAddress(facts, layout) === undefined,
       'The cluster has no IPv4 virtual IP, so from outside, the panel answers only at the own address of the active server.',
+    ),
+    ...(lost === null ? [] : listNodeAddresses(facts, lost.id)).map(
+      (address) =>
+        `${address} was the own address of the lost server. Change the DNS records, and move the sites, that still use it.`,
     ),
     ...staying.map(
       ({ name }) => `The service ${name} stays at an address that cannot move. Add it at the new address, too.`,
