@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { SMS_PORTS } from '#libs/contracts';
 import { familyOf } from '#libs/domain';
+import { PAIRING_TAG } from '../load-balancing/services/node-address-rules.js';
 import { ChangesService } from '../changes/changes.service.js';
 import { readDnsService } from '../dns/dns-service.entity.js';
 import { DnsServices } from '../dns/dns-services.service.js';
@@ -20,7 +21,7 @@ import type { Actor } from '../platform/actor/actor.js';
 import { Transactor } from '../platform/database/transactor.js';
 import { balances, freeName, servicesAt, SiteServices } from '../sites/core/site-services.js';
 import { SitesService } from '../sites/core/sites.service.js';
-import { DETOUR_TAG, PANEL_TAG } from './rules/facts.js';
+import { PANEL_TAG } from './rules/facts.js';
 import type { AddressAction } from './rules/verdict.js';
 
 const ANY = { kind: 'any' } as const;
@@ -84,7 +85,7 @@ export class AddressActions {
   /** The service has no health check, because a check of the node's own address would itself be balanced. */
   private addDetour(actor: Actor, { address, port, target }: AddressAction & { kind: 'add-detour' }): Promise<unknown> {
     return this.addService(actor, `pairing-${port}`, address, {
-      tags: [DETOUR_TAG],
+      tags: [PAIRING_TAG],
       spec: { address, protocol: 'tcp', port, persistence: null, health: { checks: [] } },
       realServers: [address, target].map((one) => ({ spec: { address: one, forwardingMethod: 'masquerading' } })),
     });

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { PROXY_PROTOCOL_PORTS, SFTP_PORT, SMS_PORTS } from '#libs/contracts';
 import { HEALTH_PATH } from '#libs/sites';
+import { PAIRING_TAG } from '../load-balancing/services/node-address-rules.js';
 import { ServiceConditions } from '../databases/status/service-conditions.js';
 import { readDnsService } from '../dns/dns-service.entity.js';
 import type { ViewedMachine } from '../fleet/machine-documents/cluster-view.js';
@@ -24,7 +25,7 @@ import { tieBreakerTroubles } from '../redundancy/roles/status/partnership-views
 import { RoleStatus } from '../redundancy/roles/status/role-status.js';
 import { roleViews } from '../redundancy/roles/status/role-views.js';
 import { voterViews } from '../redundancy/roles/status/voter-views.js';
-import { DETOUR_TAG, type Facts, type NodeFacts, type ServiceFacts } from './rules/facts.js';
+import { type Facts, type NodeFacts, type ServiceFacts } from './rules/facts.js';
 
 const WEB_PORTS = [80, 443];
 
@@ -113,7 +114,7 @@ export class FactsReader {
       // A service that checks the health page is for sites, even before a site has moved to its address.
       const hasSites =
         addresses.some((address) => siteAddresses.has(address)) ||
-        service.tags.includes(DETOUR_TAG) ||
+        service.tags.includes(PAIRING_TAG) ||
         service.health.checks.some((check) => 'target' in check && check.target === HEALTH_PATH);
       const otherRole = service.tags.includes('for:dns') ? 'dns' : hasPort(Object.values(SMS_PORTS)) ? 'sms' : null;
       return {

@@ -11,12 +11,9 @@ import type { RealServerEntity } from '../../load-balancing/services/real-server
 import type { MailCondition } from '../../mail/status/mail-conditions.js';
 import type { OverlayNodeView } from '../../nodes/overlay/overlay.dto.js';
 import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.js';
-import { PAIRING_TAG } from '../../load-balancing/services/node-address-rules.js';
 
 /** Marks the real servers that a run has taken out of service, so that any later run can put them back. */
 export const PAUSED_TAG = 'paused-for:store-replica';
-/** Marks the virtual services that keep a server's own address answering while the sites on that server are stopped. */
-export const DETOUR_TAG = PAIRING_TAG;
 /** Marks the virtual service through which admins reach a manager whose address is in the overlay. */
 export const PANEL_TAG = 'for:panel';
 

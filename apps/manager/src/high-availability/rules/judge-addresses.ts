@@ -1,8 +1,8 @@
 import { familyOf } from '#libs/domain';
+import { PAIRING_TAG } from '../../load-balancing/services/node-address-rules.js';
 import { describeRoutingWait } from '../../fleet/node-reports/routing.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
 import {
-  DETOUR_TAG,
   type Facts,
   findOverlayAddress,
   isInService,
@@ -42,7 +42,7 @@ export function judgeDetour({ facts, firstId, secondId }: Situation): Verdict {
 }
 
 export function judgeNoDetour({ facts, secondId }: Situation): Verdict {
-  const detours = facts.services.filter(({ tags }) => tags.includes(DETOUR_TAG));
+  const detours = facts.services.filter(({ tags }) => tags.includes(PAIRING_TAG));
   const servers = listServersOn(detours, secondId);
   const enabled = servers.find(({ server }) => server.adminState === 'enabled');
   if (enabled !== undefined) return act({ kind: 'set-server', server: enabled.server, adminState: 'drain' });

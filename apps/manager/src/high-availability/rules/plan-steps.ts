@@ -1,8 +1,9 @@
 import { HOSTING_PACKAGE_SETS, type PackageSet, ROLE_PACKAGE_SETS, ROLE_PACKAGE_SETS_VERSION } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
+import { PAIRING_TAG } from '../../load-balancing/services/node-address-rules.js';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import { livingReplica } from '../../storage/model/replica.js';
-import { DETOUR_TAG, type Facts, listNodeAddresses, listServersOn, type NodeFacts } from './facts.js';
+import { type Facts, listNodeAddresses, listServersOn, type NodeFacts } from './facts.js';
 import { assignAddresses, type Host, type Layout, listDatabases, listSharedRoles, listStores } from './layout.js';
 import { planMailAddress, planOverlay, planProviderCheck, planPublicServices, planSiteMove } from './plan-network.js';
 import { install, MAIL_PAUSE, step, when } from './planned-step.js';
@@ -125,7 +126,7 @@ function planSites(
     hasOldMailAddress,
     step(`Return the mail service to ${first.name}`, { kind: 'mail-returned' }, MAIL_PAUSE),
   );
-  const hasDetour = facts.services.some(({ tags }) => tags.includes(DETOUR_TAG));
+  const hasDetour = facts.services.some(({ tags }) => tags.includes(PAIRING_TAG));
   // Sites use the disk of their own node directly until the store has had a replica.
   if (store.replica !== null || !roles.includes('app-server'))
     return [replicate, ...serve(second), ...serve(first), ...when(hasDetour, ...returnMail, endDetour), copy];

@@ -1,6 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { familyOf } from '#libs/domain';
-import { DETOUR_TAG, PANEL_TAG } from '../../high-availability/rules/facts.js';
+import { PAIRING_TAG } from '../../load-balancing/services/node-address-rules.js';
+import { PANEL_TAG } from '../../high-availability/rules/facts.js';
 
 export interface NewNode {
   readonly id: string;
@@ -14,7 +15,7 @@ export interface NewNode {
  */
 export async function replaceNodes(tx: EntityManager, node: NewNode): Promise<void> {
   // These would send the panel and the sites to addresses that only the pair had.
-  await tx.query('DELETE FROM virtual_service WHERE tags && $1', [[PANEL_TAG, DETOUR_TAG]]);
+  await tx.query('DELETE FROM virtual_service WHERE tags && $1', [[PANEL_TAG, PAIRING_TAG]]);
   await moveRealServers(tx, node);
   await tx.query(
     `UPDATE sms_link SET revision = revision + 1, spec = spec || jsonb_build_object('heldBy', NULL, 'nodeIds',
