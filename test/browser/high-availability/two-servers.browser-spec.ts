@@ -7,7 +7,7 @@ import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import { Stores } from '../../e2e/harness/stores.js';
 import { runCli } from '../../e2e/redundancy/command-line.js';
-import { PlayedServers, startManager } from '../../e2e/redundancy/played-server.js';
+import { planVirtualIp, PlayedServers, startManager } from '../../e2e/redundancy/played-server.js';
 import { openBrowser, originOf, takePicture, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
@@ -27,7 +27,7 @@ beforeAll(async () => {
   servers = new PlayedServers(() => manager, stores);
   const [url, { joinKey }] = [originOf(manager.server), await servers.add('server-1', '10.77.0.1')];
   const api = createApiClient({ url, caPem: null, ...(await token(manager.config, 'setup', new Date())) });
-  await setUpFirstServer(api, joinKey, { virtualIp: '10.77.0.80', storeBytes: null }, () => undefined);
+  await setUpFirstServer(api, joinKey, planVirtualIp('10.77.0.80'), () => undefined);
   browser = await openBrowser();
   page = await openAdminPage(browser, url);
 });
@@ -105,8 +105,7 @@ describe('the wizard for two servers', () => {
 
   it("says on a node's page why its network cannot be tested", async () => {
     tellPageOnFailure(page);
-    await page.goto(`/panel/nodes/${servers.all[0]?.id ?? ''}`);
-    await page.getByRole('tab', { name: 'Network' }).click();
+    await page.goto(`/panel/nodes/${servers.all[0]?.id ?? ''}/network`);
     await button('Test network').click();
     await page.getByText('No other node is a director.').waitFor();
     await expectFit(page, 'node-network-test');

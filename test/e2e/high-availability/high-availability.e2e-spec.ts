@@ -8,7 +8,7 @@ import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';
 import { runCli } from '../redundancy/command-line.js';
-import { type PlayedServer, PlayedServers, startManager } from '../redundancy/played-server.js';
+import { planVirtualIp, type PlayedServer, PlayedServers, startManager } from '../redundancy/played-server.js';
 
 const ADDRESSES = '--addresses 10.77.0.5,10.77.0.6,10.77.0.7';
 let stores: Stores;
@@ -69,7 +69,7 @@ describe('two servers', { timeout: 600_000 }, () => {
     const url = `http://127.0.0.1:${(manager.server.address() as AddressInfo).port}`;
     const api = createApiClient({ url, caPem: null, ...(await token(manager.config, 'setup', new Date())) });
     for (const storeBytes of [null, 2 ** 30])
-      await setUpFirstServer(api, first.joinKey, { virtualIp: '10.77.0.80', storeBytes }, () => undefined);
+      await setUpFirstServer(api, first.joinKey, planVirtualIp('10.77.0.80', storeBytes), () => undefined);
     expect([...first.installed]).toEqual(['sites', 'uploads', 'store', 'database']);
     expect(await list('/stores')).toMatchObject([{ spec: { sizeBytes: 10 * 2 ** 30 } }]);
     await cli('sites add shop.example --user shop --wait');

@@ -11,7 +11,7 @@ import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';
 import { runCli } from '../redundancy/command-line.js';
-import { type PlayedServer, PlayedServers, startManager } from '../redundancy/played-server.js';
+import { planVirtualIp, type PlayedServer, PlayedServers, startManager } from '../redundancy/played-server.js';
 
 const [OLD, SITES, MAIL, OTHER] = ['10.77.0.1', '198.51.100.7', '198.51.100.25', '198.51.100.9'];
 const PUBLIC = `--site-address ${SITES} --mail-address ${MAIL}`;
@@ -104,7 +104,7 @@ beforeAll(async () => {
   witness = await servers.add('witness', '10.79.0.13');
   const url = `http://127.0.0.1:${(manager.server.address() as AddressInfo).port}`;
   const api = createApiClient({ url, caPem: null, ...(await token(manager.config, 'setup', new Date())) });
-  await setUpFirstServer(api, first.joinKey, { virtualIp: OTHER, storeBytes: null }, () => undefined);
+  await setUpFirstServer(api, first.joinKey, planVirtualIp(OTHER), () => undefined);
   // Played hosts send no packets. network-kinds.system.spec.ts shows that such a provider gives this result.
   const path = {
     address: '10.78.0.12',
@@ -129,7 +129,6 @@ beforeAll(async () => {
     'sites dns-zones add blog blog.example',
     'sites mail-services add main --host-name mail.hosting.example --store main',
     `services add chat tcp/${OTHER}:5222`,
-    'servers add chat --node server-1',
   ])
     await cli(line);
 }, 300_000);
@@ -140,6 +139,20 @@ afterAll(async () => {
 });
 
 describe('a server with one address, at a provider that routes', { timeout: 600_000 }, () => {
+  it('gets tunnelled requests by default if only tunnels reach it', async () => {
+    const path = {
+      address: OLD,
+      directorId: first.id,
+      passesFrames: false,
+      passesTunnels: true,
+      passesForeignSources: true,
+    };
+    await manager.query(`UPDATE machine SET facts = facts || '${JSON.stringify({ networkPaths: [path] })}'`);
+    await cli('servers add chat --node server-1');
+    await manager.query(`UPDATE machine SET facts = facts - 'networkPaths'`);
+    expect(await cli('servers list chat')).toContain('tunneling');
+  });
+
   it('needs new addresses, and a provider that moves them', async () => {
     expect(await enable('--wait', 5)).toMatch(/--site-address.*--mail-address/s);
     expect(await enable(PUBLIC, 5)).toContain(`--addresses ${SITES},${OTHER},${MAIL}`);

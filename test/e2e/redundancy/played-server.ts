@@ -19,6 +19,7 @@ import {
 } from '#libs/contracts';
 import { formatJoinKey } from '#libs/join-key';
 import { createKeyAndCsr, createSelfSigned } from '#libs/pki';
+import type { HostingPlan } from '../../../apps/manager/src/setup/hosting-plan.js';
 import { TrafficCollector } from '../../../apps/manager/src/sites/logs/traffic-collector.js';
 import { EndpointCalls } from '../../../apps/manager/src/nodes/following/endpoint-calls.js';
 import { AGENT_VERSION } from '../../../apps/node-agent/src/version.js';
@@ -29,6 +30,18 @@ import type { Stores } from '../harness/stores.js';
 import { KeepingNode, PatientArbiter } from './keeping-node.js';
 
 const GIB = 1024 ** 3;
+
+/** What the setup plans for `--hosting` with a free address. */
+export const planVirtualIp = (address: string, storeBytes: number | null = null): HostingPlan => ({
+  address,
+  storeBytes,
+  isGiven: true,
+  isOwn: false,
+  device: 'eth0',
+  ipv6Address: null,
+  publicAddress: null,
+  authority: null,
+});
 
 /** Starts a manager that does not call the played hosts at their made-up addresses. */
 export async function startManager(stores: Stores): Promise<TestManager> {

@@ -102,6 +102,10 @@ async function proveAdd(cluster: ScenarioCluster, key: string, measure: Measure)
   const nodeId = await cluster.join(SPARE, key);
   await eventually('the new node to be up', PATIENCE_MS, async () => (await nodeState(cluster, nodeId)).state === 'up');
   measure(`add: member and up after ${Math.round(performance.now() - started)} ms`);
+  const network = `/nodes/${nodeId}/network`;
+  const stored = await cluster.api.get<{ paths: { kind: string }[] }>(network);
+  expectEqual([...new Set(stored.paths.map(({ kind }) => kind))].join(), 'shared-segment', 'the kind of network');
+  expectEqual((await cluster.api.call('POST', `${network}/test`)).status, 200, 'the repeated network test');
   const again = await cluster.api.call('POST', '/nodes', { ...body(key), name: SPARE.name, acceptWarnings: true });
   const outcome = await refusalOf(cluster, again);
   expect(['succeeded', 'join-key-used', 'conflict', 'name-taken'].includes(outcome), `the same key again: ${outcome}`);
