@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { type ExecOptions, type LabProcess, LocalPrograms, mustRun, Runner } from '../index.js';
 import { eventually, expect, sleep } from '../checks/expect.js';
 import { controlCgroup, makeCgroups } from './cgroups.js';
-import { type BootMethod, type Emulated, OwnKernel } from './own-kernel.js';
+import { type BootMethod, diskOf, type Emulated, OwnKernel } from './own-kernel.js';
 
 const host = new Runner(new LocalPrograms());
 /** A bridge without a MAC of its own changes to the lowest of its ports, and drops what running machines send to it. */
@@ -270,6 +270,23 @@ export class Machine {
   /** Runs a command line in root's home. Throws with its output unless it exits with 0. */
   run(line: string, options: ExecOptions = {}): Promise<string> {
     return mustRun(this.inside, ['bash', '-c', `${AS_ADMIN}; ${line}`], { timeoutMs: LINE_MS, ...options });
+  }
+
+  /** Runs a command line at the host's speed, on the disk of a machine that has its own kernel and is switched off. */
+  async runWhileOff(line: string, options: ExecOptions): Promise<void> {
+    expect(!this.isOn, `${this.name} is still using its disk`);
+    const container = [`--directory=${this.disk}`, '--register=no', '--keep-unit', '--console=pipe', '--as-pid2'];
+    const network = [`--network-namespace-path=/run/netns/${SWITCH}`, '--resolv-conf=off'];
+    await mustRun(host, ['mount', '-o', 'loop', diskOf(this.emulated), this.disk]);
+    try {
+      await mustRun(
+        host,
+        [...this.base.nspawn, ...container, ...network, 'bash', '-c', `${AS_ADMIN}; ${line}`],
+        options,
+      );
+    } finally {
+      await mustRun(host, ['umount', this.disk], options);
+    }
   }
 
   /** Runs a line at a terminal, and answers its questions in their order. */

@@ -27,7 +27,7 @@ export interface BootMethod {
   renderCommand(machine: Emulated, disk: string, tap: string): Promise<readonly string[]>;
 }
 
-const diskOf = ({ folder }: Emulated): string => join(folder, 'disk.img');
+export const diskOf = ({ folder }: Emulated): string => join(folder, 'disk.img');
 
 export class OwnKernel {
   private constructor(

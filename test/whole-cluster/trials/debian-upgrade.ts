@@ -17,6 +17,16 @@ const command = (beginning: string, nodeName = ''): string =>
 const runCli = (cluster: WholeCluster, words: string, nodeName?: string): Promise<string> =>
   cluster.cli(command(`directorate ${words}`, nodeName).split(' ').slice(1));
 
+/** User-Mode Linux is far too slow for dpkg, so a server's packages are replaced in the middle of its reboot. */
+async function upgradePackages(machine: Machine): Promise<void> {
+  const commands = ['find /etc/apt', 'apt update', 'apt full-upgrade'].map((beginning) => command(beginning));
+  const line = `${DPKG_OPTIONS} && (${commands.join(' && ')}) >upgrade.log`;
+  if (!machine.hasOwnKernel) await machine.run(line, { timeoutMs: UPGRADE_MS });
+  await machine.shutDown();
+  if (machine.hasOwnKernel) await machine.runWhileOff(line, { timeoutMs: UPGRADE_MS });
+  await machine.boot();
+}
+
 async function upgradeNode(experiment: Experiment, machine: Machine): Promise<void> {
   const { cluster } = experiment;
   const { name } = machine;
@@ -27,11 +37,7 @@ async function upgradeNode(experiment: Experiment, machine: Machine): Promise<vo
   await eventually(`${name} to hand its work over`, RECOVERY_MS, isIdle, 3000);
   await experiment.untilServed();
   await runCli(cluster, 'maintenance status', name);
-  await machine.run(DPKG_OPTIONS);
-  for (const beginning of ['find /etc/apt', 'apt update', 'apt full-upgrade'])
-    await machine.run(`${command(beginning)} >>upgrade.log`, { timeoutMs: UPGRADE_MS });
-  await machine.shutDown();
-  await machine.boot();
+  await upgradePackages(machine);
   await machine.run('grep ^13 /etc/debian_version');
   await runCli(cluster, 'maintenance end', name);
   await cluster.untilProtected();
