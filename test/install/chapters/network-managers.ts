@@ -56,7 +56,7 @@ const DISTURBANCES: Readonly<Record<string, readonly Disturbance[]>> = {
 };
 
 /** Returns a function that counts the leases and renewals so far. */
-export async function serveDhcp({ address }: Machine): Promise<() => number> {
+async function serveDhcp({ address }: Machine): Promise<() => number> {
   const settings = `interface br0
 start ${address}
 end ${address}
@@ -73,7 +73,7 @@ option lease ${LEASE_SECONDS}
   return () => count;
 }
 
-export async function addProvider({ manager, nodes }: Installation): Promise<void> {
+async function addProvider({ manager, nodes }: Installation): Promise<void> {
   const model = await new HetznerModel({
     servers: nodes.map(({ name, address }) => ({ name, ipv4: address })),
     addresses: [ROUTED_IP],
@@ -86,7 +86,7 @@ export async function addProvider({ manager, nodes }: Installation): Promise<voi
   });
 }
 
-export async function addDirectors({ manager, nodes }: Installation): Promise<void> {
+async function addDirectors({ manager, nodes }: Installation): Promise<void> {
   const [holder, other] = nodes;
   await manager.run('directorate redundancy update --outage-tolerance 30s');
   await holder.run('apt install --no-install-recommends dbus netplan.io');
@@ -102,7 +102,7 @@ export async function addDirectors({ manager, nodes }: Installation): Promise<vo
 }
 
 /** Gives the first node the active manager, and both virtual IPs also as a real server. */
-export async function addAddresses({ manager, nodes: [holder] }: Installation): Promise<void> {
+async function addAddresses({ manager, nodes: [holder] }: Installation): Promise<void> {
   await manager.run(
     `directorate addresses add ${SHARED_IP} --prefix-length 24 && directorate addresses add ${ROUTED_IP}`,
   );
@@ -187,7 +187,7 @@ async function disturb(installation: Installation, act: () => Promise<unknown>, 
   return (await Promise.all(gaps.map((end) => end()))).join(', ');
 }
 
-export async function configure(holder: Machine, renderer: string, usesDhcp: boolean): Promise<void> {
+async function configure(holder: Machine, renderer: string, usesDhcp: boolean): Promise<void> {
   const fixed = { addresses: [`${holder.address}/24`], routes: [{ to: 'default', via: SWITCH_ADDRESS }] };
   const eth0 = usesDhcp ? { dhcp4: true } : fixed;
   const stdin = JSON.stringify({ network: { version: 2, renderer, ethernets: { eth0 } } });
@@ -195,7 +195,7 @@ export async function configure(holder: Machine, renderer: string, usesDhcp: boo
   await sleep(SETTLE_MS);
 }
 
-export async function tryRenderer(
+async function tryRenderer(
   installation: Installation,
   renderer: string,
   countLeases: () => number,
