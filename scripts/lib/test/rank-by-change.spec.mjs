@@ -87,7 +87,7 @@ describe(rankByChange.name, () => {
 
   it('tests the packages and their installation when the packaging changes', () => {
     const tiers = rankByChange(units, ['packaging/node.json'], listImporters).map(({ unit }) => unit.tier);
-    expect([...new Set(tiers)]).toEqual(['packages', 'install']);
+    expect([...new Set(tiers)]).toEqual(['packages', 'install', 'one-address']);
   });
 
   it.each([
