@@ -54,7 +54,8 @@ const TOGGLE_RULES = [
   'meta l4proto { icmp, ipv6-icmp } @th,0,8 set @th,0,8 ^ 0x80 accept',
   'meta mark set meta mark ^ 0xbbac0000',
   'meta nfproto ipv4 @nh,128,32 set @nh,128,32 ^ 0xffffffff',
-  'meta nfproto ipv6 @nh,192,32 set @nh,192,32 ^ 0xffffffff',
+  // The nft of Debian 13 needs 500 MB to list a rule that sets only a part of this address.
+  'meta nfproto ipv6 @nh,192,128 set @nh,192,128 ^ 0xffffffff000000000000000000000000',
 ];
 
 const setOf = (elements: readonly (string | number)[]): string => `{ ${[...new Set(elements)].join(', ')} }`;
