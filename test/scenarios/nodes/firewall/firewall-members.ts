@@ -32,7 +32,7 @@ async function proveTurningOn(cluster: ScenarioCluster, measure: Measure): Promi
 
 async function proveRollback(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const isPanelOpen = (): Promise<boolean> => canConnect(cluster.client, MANAGER.quorumIp, MANAGER.apiPort);
-  await runCli(cluster, 'firewall update --panel-sources 198.51.100.0/24 --confirm-within 20');
+  await runCli(cluster, 'firewall update --panel-sources 198.51.100.0/24 --confirm-within 30');
   await eventually('the admin to be locked out', PATIENCE_MS, async () => !(await isPanelOpen()));
   await cluster.agent(MANAGER_NODE).kill();
   const { ms } = await eventually('the panel to open again', PATIENCE_MS, isPanelOpen);
