@@ -33,6 +33,18 @@ const CASES: Readonly<Record<string, Case>> = {
     now: ['203.0.113.5/32', '10.213.74.1/24'],
     isSettled: true,
   },
+  'a node whose overlay is not set up keeps its addresses there, and no other address replaces them': {
+    known: ['203.0.113.5/24', '2001:db8::5/64', '10.213.74.1/24', 'fd09::1/64'],
+    seen: ['eth0 203.0.113.5/24', 'eth0 198.51.100.7/32', 'eth0 2001:db8::5/64', 'eth0 2001:db8::abcd/64'],
+    now: ['203.0.113.5/24', '2001:db8::5/64', '10.213.74.1/24', 'fd09::1/64'],
+    isSettled: true,
+  },
+  'an address in the overlay never replaces a lost one': {
+    known: ['203.0.113.5/24', '2001:db8::5/64'],
+    seen: ['eth0 203.0.113.5/24', 'dnet0 fd09::1/64'],
+    now: ['203.0.113.5/24', '2001:db8::5/64', 'fd09::1/64'],
+    served: ['2001:db8::5'],
+  },
   'a machine that moved to another network': {
     known: ['10.0.0.41/24'],
     seen: ['eth0 192.0.2.9/26'],
@@ -111,9 +123,17 @@ describe(followAddresses.name, () => {
   it.each(Object.entries(CASES))('%s', (_what, { known, now, moves = {}, isSettled = false, ...rest }) => {
     const never = new Set(rest.neverOnDevice);
     const onDevices = new Set(known.map((text) => address(text).address).filter((one) => !never.has(one)));
-    const terms = { reserved: new Set(['10.0.0.100']), onDevices, served: new Set(rest.served), isSettled };
+    const overlay = { ipv4: '10.213.74.0', ipv6: 'fd09::' };
+    const terms = { reserved: new Set(['10.0.0.100']), onDevices, served: new Set(rest.served), isSettled, overlay };
     const followed = followAddresses(known.map(address), seen(...rest.seen), terms);
     expect(followed.addresses).toEqual(now.map(address));
     expect(Object.fromEntries(followed.moves)).toEqual(moves);
   });
+});
+
+it('does not learn the addresses of an overlay that has just been turned off', () => {
+  const known = [address('203.0.113.5/24')];
+  const none = new Set<string>();
+  const terms = { reserved: none, onDevices: none, served: none, isSettled: true, overlay: null };
+  expect(followAddresses(known, seen('eth0 203.0.113.5/24', 'dnet0 10.213.74.1/24'), terms).addresses).toEqual(known);
 });

@@ -1,6 +1,6 @@
 import type { MachineReport } from '#libs/contracts';
 import { isInNetwork, canonicalAddress, familyOf, hostPrefixLength } from '#libs/domain';
-import { isTunnelDevice, OVERLAY_DEVICE } from '#libs/net';
+import { isInOverlay, isTunnelDevice, OVERLAY_DEVICE, type OverlayNetworks } from '#libs/net';
 import ipaddr from 'ipaddr.js';
 import type { MachineAddress } from '../../fleet/machines/machine.js';
 
@@ -19,6 +19,7 @@ export interface FollowingTerms {
   readonly served: ReadonlySet<string>;
   /** The node has reported the same addresses for a while, so a missing address is not expected to come back. */
   readonly isSettled: boolean;
+  readonly overlay: OverlayNetworks | null;
 }
 
 export interface Followed {
@@ -90,16 +91,23 @@ function isWorthKnowing(one: MachineAddress, known: readonly MachineAddress[]): 
 export function followAddresses(
   known: readonly MachineAddress[],
   seen: readonly SeenAddress[],
-  { reserved, onDevices, served, isSettled }: FollowingTerms,
+  { reserved, onDevices, served, isSettled, overlay }: FollowingTerms,
 ): Followed {
-  const own = ownOf(seen, reserved);
+  const isOutside = ({ address }: MachineAddress): boolean => !isInOverlay(address, overlay);
+  const own = ownOf(
+    seen.filter((one) => one.device !== OVERLAY_DEVICE || !isOutside(one)),
+    reserved,
+  );
   const outsideOverlay = seen.filter(({ device }) => device !== OVERLAY_DEVICE);
   if (ownOf(outsideOverlay, reserved).length === 0) return { addresses: known, moves: new Map() };
   const notOwn = new Set(seen.filter(({ managed }) => managed).map(({ address }) => canonicalAddress(address)));
   const kept = known.filter(({ address }) => !reserved.has(address) && !notOwn.has(address));
-  const gone = kept.filter((one) => onDevices.has(one.address) && !isAmong(own, one));
+  const gone = kept
+    .filter((one) => onDevices.has(one.address) && !isAmong(own, one))
+    // A node gets the same addresses back when its overlay is set up again.
+    .filter((one) => isOutside(one) || !own.every(isOutside));
   const come = own.filter((one) => !isAmong(kept, one));
-  const moves = successors(gone, come, isSettled ? own : []);
+  const moves = successors(gone.filter(isOutside), come.filter(isOutside), isSettled ? own : []);
   const present = kept.flatMap((one): MachineAddress[] => {
     const address = moves.get(one.address) ?? one.address;
     const now = own.find((other) => other.address === address);

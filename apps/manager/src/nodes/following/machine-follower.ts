@@ -9,6 +9,7 @@ import { Clock } from '../../platform/config/clock.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { EventsService } from '../../records/events/events.service.js';
+import { readCluster } from '../../fleet/cluster/read-cluster.js';
 import { ReportNews } from '../../fleet/observations/report-news.js';
 import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
 import type { Machine, MachineChange } from '../../fleet/machines/machine.js';
@@ -132,6 +133,7 @@ export class MachineFollower implements OnModuleInit, OnApplicationShutdown {
       onDevices: onDevicesOf(machine),
       served: new Set(servers.map(({ address }) => address)),
       isSettled,
+      overlay: (await readCluster(tx)).overlay,
     });
     const isElsewhere = JSON.stringify(followed.addresses) !== JSON.stringify(machine.addresses);
     const { agentVersion, sections = [] } = report;
