@@ -26,6 +26,8 @@ export function composeQueue(context: CoreContext, onJob: QueueConnectionOptions
     open: openSession(copyCheck),
     serverName: managerServerName,
     isManagerReady,
+    knock: ({ endpoints, redis }, address) =>
+      knockAtManager({ address, port: endpoints.redisPort, password: redis.password }),
     managerAddresses: () => context.documents.current()?.sections?.overlay?.managerAddresses,
     clock,
     log,

@@ -6,6 +6,8 @@ const CHECK_MS = 5000;
 export interface DirectAccessOptions {
   /** The managers' own addresses according to the node's document, if it has any. */
   readonly managerAddresses?: () => readonly string[] | undefined;
+  /** Opens the manager's firewall, which may not know this node's present address. */
+  readonly knock?: (member: Membership, address: string) => void;
   readonly isManagerReady: (member: Membership, address: string) => Promise<boolean>;
   readonly clock: Clock;
 }
@@ -19,7 +21,9 @@ export class DirectAccess {
   constructor(private readonly options: DirectAccessOptions) {}
 
   find(member: Membership): Promise<string | null> {
-    return this.findReady(member, this.options.managerAddresses?.() ?? member.endpoints.directAddresses ?? []);
+    const addresses = this.options.managerAddresses?.() ?? member.endpoints.directAddresses ?? [];
+    for (const address of addresses) this.options.knock?.(member, address);
+    return this.findReady(member, addresses);
   }
 
   /** Calls `end` once the pair's address works, or the manager at `address` is no longer the active one. */

@@ -9,9 +9,14 @@ const QUORUM_IP = '127.0.0.1';
 const MANAGERS = ['127.0.0.2', '127.0.0.3'];
 const refuse = () => Promise.reject(new Error('WRONGPASS invalid username-password pair'));
 const timeOut = () => Promise.reject(new Error('connect ETIMEDOUT'));
+const openSession = (): Promise<QueueSession> => {
+  const session = { close: () => Promise.resolve() };
+  const ended = new Promise<string>((abandon) => void Object.assign(session, { abandon }));
+  return Promise.resolve({ ...session, ended } as QueueSession);
+};
 
 /** Returns a function that lets time pass, and then returns the connection's status. */
-function connect(options: Pick<QueueConnectionOptions, 'open' | 'isManagerReady' | 'managerAddresses'>) {
+function connect(options: Pick<QueueConnectionOptions, 'open' | 'isManagerReady' | 'managerAddresses' | 'knock'>) {
   let nowMs = 0;
   const clock: Clock = {
     now: () => new Date(nowMs),
@@ -67,11 +72,6 @@ it('learns of its removal although the overlay no longer leads to the manager', 
 
 it('follows the active manager at its own address, until the quorum IP can be reached', async () => {
   let ready = [MANAGERS[1]];
-  const openSession = (): Promise<QueueSession> => {
-    const session = { close: () => Promise.resolve() };
-    const ended = new Promise<string>((abandon) => void Object.assign(session, { abandon }));
-    return Promise.resolve({ ...session, ended } as QueueSession);
-  };
   const statusAfter = connect({
     open: ({ address }) => (address === QUORUM_IP && !ready.includes(QUORUM_IP) ? timeOut() : openSession()),
     isManagerReady: (_member, address) => Promise.resolve(ready.includes(address)),
@@ -82,4 +82,15 @@ it('follows the active manager at its own address, until the quorum IP can be re
   expect(await statusAfter(60)).toMatchObject({ address: MANAGERS[0] });
   ready = [MANAGERS[0], QUORUM_IP];
   expect(await statusAfter(60)).toMatchObject({ address: QUORUM_IP });
+});
+
+it("gets through the manager's firewall from a new address, which the overlay's peers do not accept yet", async () => {
+  const opened = new Set<string>();
+  const statusAfter = connect({
+    open: ({ address }) => (address === QUORUM_IP ? timeOut() : openSession()),
+    knock: (_member, address) => void opened.add(address),
+    isManagerReady: (_member, address) => Promise.resolve(address === MANAGERS[1] && opened.has(address)),
+    managerAddresses: () => MANAGERS,
+  });
+  expect(await statusAfter(60)).toMatchObject({ address: MANAGERS[1] });
 });
