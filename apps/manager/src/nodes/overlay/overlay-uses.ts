@@ -3,14 +3,23 @@ import { type DocumentSections, SECTION_TITLES } from '#libs/contracts';
 import { isInOverlay, type OverlayNetworks } from '#libs/net';
 import type { ClusterView } from '../../fleet/machine-documents/cluster-view.js';
 
-/** The sections that keep using an address. The others only list the nodes' addresses, and follow them. */
-const DEPENDENT_SECTIONS = [
-  'writerRoles',
-  'arbiter',
-  'storeReplica',
-  'mounts',
-  'failover',
-] as const satisfies (keyof DocumentSections)[];
+/** Selects the addresses that sections keep using. The rest only list the nodes' addresses, and follow them. */
+function selectDependencies({
+  writerRoles,
+  arbiter,
+  storeReplica,
+  mounts,
+  failover,
+}: DocumentSections): [keyof DocumentSections, unknown][] {
+  return [
+    ['writerRoles', writerRoles?.roles.map(({ addresses }) => addresses)],
+    // A voter's overlay addresses come after its others, so the first is in the overlay only if it needs that.
+    ['arbiter', arbiter?.voters.map(({ addresses }) => addresses[0])],
+    ['storeReplica', storeReplica],
+    ['mounts', mounts],
+    ['failover', failover?.groups],
+  ];
+}
 
 /** Names what would stop working without the overlay. */
 export function listOverlayUses(view: ClusterView, networks: OverlayNetworks): string[] {
@@ -19,11 +28,12 @@ export function listOverlayUses(view: ClusterView, networks: OverlayNetworks): s
     return typeof value === 'object' && value !== null && Object.values(value).some(mentionsOverlay);
   };
   const documents = [...(view.sections?.values() ?? [])];
-  const sections = DEPENDENT_SECTIONS.filter((name) => documents.some((one) => mentionsOverlay(one[name])));
+  const sections = documents.flatMap(selectDependencies).flatMap(([name, used]) => (mentionsOverlay(used) ? name : []));
   return [
     ...(mentionsOverlay(view.quorumIp) ? ['the quorum IP'] : []),
     ...view.virtualIps.filter(mentionsOverlay).map(({ address }) => `the virtual IP ${address}`),
+    ...(view.nodeAddresses ?? []).filter(mentionsOverlay).map(({ address }) => `the node address ${address}`),
     ...view.virtualServices.filter(mentionsOverlay).map(({ name }) => `the service ${name}`),
-    ...sections.map((name) => SECTION_TITLES[name] ?? name),
+    ...new Set(sections.map((name) => SECTION_TITLES[name] ?? name)),
   ];
 }

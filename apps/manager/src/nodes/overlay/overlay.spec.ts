@@ -1,9 +1,11 @@
 import { expect, it } from 'vitest';
 import { overlaySection } from '#libs/contracts';
 import { splitPrefix } from '#libs/domain';
+import type { ClusterView } from '../../fleet/machine-documents/cluster-view.js';
 import { chooseOverlayNetworks } from './choose-networks.js';
 import { numberNewHosts } from './overlay-hosts.js';
 import { buildOverlaySections } from './overlay-sections.js';
+import { listOverlayUses } from './overlay-uses.js';
 
 const addressesOf = (text: string) => text.split(' ').map((one) => ({ prefixLength: 32, ...splitPrefix(one) }));
 
@@ -44,4 +46,24 @@ it("tries a common private network first, and never the overlay itself or Docker
     peers: [{ endpoints: ['10.0.0.2', '203.0.113.2'] }],
     managerAddresses: ['10.0.0.2', '203.0.113.2'],
   });
+});
+
+it('is not in use merely because roles, voters and connection sync have it as one more path', () => {
+  const networks = { ipv4: '10.20.30.0', ipv6: 'fd00:1::' };
+  const listUses = (address: string): string[] => {
+    const sections = {
+      writerRoles: { roles: [{ addresses: [{ address }], candidates: [{ addresses: ['192.0.2.1', '10.20.30.1'] }] }] },
+      arbiter: { voters: [{ addresses: [address, '10.20.30.1'] }] },
+      failover: { syncNetworkIp: networks.ipv4, groups: [{ ownAddress: address }] },
+    };
+    const view = {
+      virtualIps: [],
+      virtualServices: [],
+      nodeAddresses: [{ address }],
+      sections: new Map([['node', sections]]),
+    };
+    return listOverlayUses(view as unknown as ClusterView, networks);
+  };
+  expect(listUses('192.0.2.9')).toEqual([]);
+  expect(listUses('10.20.30.9')).toHaveLength(4);
 });
