@@ -1,6 +1,7 @@
 import { hasApplied, type ObservedFailover } from '#libs/contracts';
 import type { SharedVirtualIps } from './shared-virtual-ips.js';
 import { isFresh, type Observation, staleReason } from '../../fleet/observations/freshness.js';
+import { describeOverlayProblem } from '../../fleet/observations/watch/overlay-problem.js';
 import type { FailoverDirectorView, SharedVirtualIpsView } from './failover.dto.js';
 import { describeRoutingFault, describeRoutingWait } from '../../fleet/node-reports/routing.js';
 
@@ -26,7 +27,7 @@ export function describeGroup(
   const [wait] = views
     .filter(({ isCarrier }) => isCarrier)
     .flatMap(({ nodeId }) => describeRoutingWait(known(nodeId).observation?.report, virtualIps) ?? []);
-  const reason = whyNoSuccessor(views) ?? wait ?? addressFault;
+  const reason = whyNoSuccessor(views) ?? describeBrokenLink(directors, known, now) ?? wait ?? addressFault;
   return {
     routerId,
     addresses: virtualIps.map(({ address }) => address),
@@ -54,6 +55,20 @@ function whyNoSuccessor(directors: readonly FailoverDirectorView[]): string | nu
   const successors = directors.filter(({ isCarrier }) => carriers.length > 1 || !isCarrier);
   if (successors.some(({ isReady }) => isReady)) return null;
   return successors.flatMap(({ reason }) => reason ?? []).join(' ');
+}
+
+/** Both ends report a broken link. It makes neither unready, so that the addresses can still leave the faulty one. */
+function describeBrokenLink(
+  directors: readonly Director[],
+  known: (directorId: string) => KnownDirector,
+  now: Date,
+): string | null {
+  const running = directors.filter(({ id }) => isFresh(known(id).observation, now));
+  const isRunning = (nodeId: string): boolean => running.some(({ id }) => id === nodeId);
+  const [problem] = running.flatMap(
+    ({ id, name }) => describeOverlayProblem(known(id).observation?.report ?? {}, name, isRunning) ?? [],
+  );
+  return problem?.message ?? null;
 }
 
 function describeDirector(

@@ -30,6 +30,7 @@ import {
   readHostingConditions,
 } from './hosting-conditions.js';
 import { MailConditions } from '../../mail/status/mail-conditions.js';
+import { judgeOverlayLinks } from './overlay-conditions.js';
 import { findUnheldVirtualIps, judgeRole } from './redundancy-conditions.js';
 import { addOutageAlarms, type PartConditions, queuePart, rollUp, tallyOf, weighSilentNodes } from './roll-up.js';
 import { judgeSms } from './sms-conditions.js';
@@ -70,8 +71,9 @@ export class HealthService {
       this.readFeatures(machines),
     ]);
     const settled = services.filter(({ isApplying }) => !isApplying);
+    const inService = this.reports.readFor(machines.filter(({ isInMaintenance }) => !isInMaintenance));
     const conditions = {
-      nodes: weighSilentNodes(nodes),
+      nodes: [...weighSilentNodes(nodes), ...judgeOverlayLinks(inService)],
       services: [...findUnheldVirtualIps(this.reports.readFor(machines)), ...settled],
       ...features,
       changes: judgeChanges(this.writeProbe.refusal(), this.changes.longestMs()),
