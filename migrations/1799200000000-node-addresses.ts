@@ -11,6 +11,7 @@ export class NodeAddresses1799200000000 implements MigrationInterface {
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(`
       ALTER TABLE address ADD node_id char(26);
+      UPDATE configuration_object SET body = body || '{"node_id": null}' WHERE type = 'address';
       CREATE FUNCTION replace_quorum_reservation() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN
         DELETE FROM address WHERE purpose = 'quorum-ip' AND address = NEW.address;
         RETURN NEW;
@@ -31,6 +32,7 @@ export class NodeAddresses1799200000000 implements MigrationInterface {
     await runner.query(`
       DELETE FROM address WHERE node_id IS NOT NULL;
       DROP FUNCTION replace_quorum_reservation, restore_quorum_reservation CASCADE;
+      UPDATE configuration_object SET body = body - 'node_id' WHERE type = 'address';
       ALTER TABLE address DROP node_id`);
   }
 }

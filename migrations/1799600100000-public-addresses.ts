@@ -8,11 +8,14 @@ export class PublicAddresses1799600100000 implements MigrationInterface {
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(`
       ALTER TABLE address ADD public_address text, ADD paired_with text;
+      UPDATE configuration_object SET body = body || '{"public_address": null, "paired_with": null}' WHERE type = 'address';
       CREATE TRIGGER stamp_zones_for_new AFTER INSERT OR UPDATE ON address FOR EACH ROW WHEN ${isPublished('NEW')} ${STAMP};
       CREATE TRIGGER stamp_zones_for_old AFTER DELETE OR UPDATE ON address FOR EACH ROW WHEN ${isPublished('OLD')} ${STAMP}`);
   }
 
   async down(runner: QueryRunner): Promise<void> {
-    await runner.query('ALTER TABLE address DROP public_address CASCADE, DROP paired_with CASCADE');
+    await runner.query(`
+      UPDATE configuration_object SET body = body - 'public_address' - 'paired_with' WHERE type = 'address';
+      ALTER TABLE address DROP public_address CASCADE, DROP paired_with CASCADE`);
   }
 }

@@ -116,6 +116,12 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     await serve();
   });
 
+  it('its revisions say that an address had no node, public address or partner, so a restore removes those', async () => {
+    const statement = `SELECT DISTINCT body @> '{"node_id": null, "public_address": null, "paired_with": null}' AS "isComplete"
+      FROM configuration_object WHERE type = 'address'`;
+    expect(await database.rows(statement)).toEqual([{ isComplete: true }]);
+  });
+
   it('its token works, and the cluster matches its documents for `apply`', async () => {
     // A document with an SMS password always counts as a change, so the release's export, which has none, is used where there is one.
     const documents = releasesWith('export.yaml').includes(name) ? 'export.yaml' : 'cluster.yaml';
