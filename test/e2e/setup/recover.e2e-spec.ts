@@ -26,6 +26,7 @@ const HOST = '192.0.2.2';
 const MOVES = [80, 81, 53, 26].map((last) => `--address=198.51.100.${last}=192.0.2.${last}`);
 const ALL_FLAGS = [...MOVES, '--address=2001:DB8::80=2001:db8:0::80', '--yes'];
 const OPT_OUTS = 30_000;
+const PANEL_SERVICE = { id: '7'.repeat(26), name: 'panel', port: 7443, tags: ['for:panel'] };
 const RECORDS = [
   { name: 'static', type: 'A', ttl: 300, value: '198.51.100.81' },
   { name: 'old-node', type: 'A', ttl: 300, value: '198.51.100.41' },
@@ -88,6 +89,8 @@ beforeAll(async () => {
     `UPDATE site_object SET spec = jsonb_set(spec, '{records}', '${JSON.stringify(RECORDS)}') WHERE kind = 'dns-zone'`,
     `UPDATE sms_link SET spec = spec || (SELECT jsonb_build_object('heldBy', id, 'nodeIds', jsonb_build_array(id))
        FROM machine WHERE name = 'sms-1')`,
+    `INSERT INTO virtual_service SELECT (jsonb_populate_record(t, '${JSON.stringify(PANEL_SERVICE)}')).*
+       FROM virtual_service t WHERE kind = 'address' ORDER BY t.id LIMIT 1`,
     `UPDATE cluster SET quorum_ip = '${HOST}'`,
     `UPDATE operation SET state = 'running', finished_at = NULL`,
   ])
@@ -183,6 +186,14 @@ it('recovers all IPv4 services onto the one address of a host', { timeout: 180_0
   expect(await query(single, `SELECT name FROM virtual_service WHERE name ~ '^(web|dns|sftp)-'`)).toEqual([]);
 });
 
+it('makes the address of the host a node address if only mail moves there', { timeout: 180_000 }, async () => {
+  const single = await install();
+  onTestFinished(() => single.stop());
+  const flags = ALL_FLAGS.map((flag) => flag.replace('=192.0.2.26', `=${HOST}`));
+  await recoverManager(request(flags, { site: single.site }));
+  expect(await query(single, 'SELECT address FROM address WHERE node_id IS NOT NULL')).toEqual([HOST]);
+});
+
 describe('the recovery of the manager', { timeout: 180_000 }, () => {
   /** Lists the tables of the configuration that contain one of the texts. */
   async function findTablesWith(texts: unknown[]): Promise<string[]> {
@@ -219,6 +230,11 @@ describe('the recovery of the manager', { timeout: 180_000 }, () => {
       'redundancy_group',
     ]);
     expect(await query(host, `SELECT id FROM operation WHERE state = 'running'`)).toEqual([]);
+  });
+
+  it('removes the service that led to the manager in the overlay', async () => {
+    const statement = 'SELECT name FROM virtual_service WHERE port = 7443';
+    expect([await query(lost, statement), await query(host, statement)]).toEqual([['panel'], []]);
   });
 
   it('raises the serials of the zones, so that secondaries fetch them', async () => {

@@ -1,6 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { familyOf, hostPrefixLength } from '#libs/domain';
 import type { MachineAddress } from '../../fleet/machines/machine.js';
+import { newId } from '../../platform/common/new-id.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
 import { toNameSuffix } from '../../sites/core/site-services.js';
@@ -20,15 +21,16 @@ export async function moveAddresses(
     const address = moves.get(from) ?? from;
     const isOwn = own.some((one) => one.address === address) || (isRehearsal && use === 'node address');
     if (use === 'node address' && !isOwn) {
-      // This host has no address of that IP version.
+      // This host has no usable address of that IP version.
       await releaseLostAddress(tx, from);
       continue;
     }
     if (isOwn) await serveDirectly(tx, from);
+    if (address !== from) await dropPublicAddress(tx, from);
     // The prefix length can differ also for an address that stays.
     const prefixLength = networkOf(address, own)?.prefixLength ?? hostPrefixLength(familyOf(address));
     await replaceAddress(tx, from, { address, prefixLength, nodeId: isOwn ? nodeId : null });
-    if (address !== from) await dropPublicAddress(tx, address);
+    if (isOwn && use === 'mail address') await ensureNodeAddress(tx, { address, prefixLength }, nodeId);
   }
   // The director then checks that no other host has an address before it assigns it.
   await tx.query(
@@ -59,6 +61,19 @@ async function serveDirectly(tx: EntityManager, address: string): Promise<void> 
   await tx.query(
     `DELETE FROM virtual_service service WHERE address = $1 AND NOT EXISTS (SELECT FROM real_server WHERE ${servers})`,
     [address],
+  );
+}
+
+/** A mail address has no row of its own. Without one, a later pairing would not know that it cannot move. */
+async function ensureNodeAddress(
+  tx: EntityManager,
+  { address, prefixLength }: MachineAddress,
+  nodeId: string,
+): Promise<void> {
+  await tx.query(
+    `INSERT INTO address (id, revision, address, family, prefix_length, purpose, node_id)
+     VALUES ($1, 1, $2, $3, $4, 'virtual-ip', $5) ON CONFLICT DO NOTHING`,
+    [newId(new Date()), address, familyOf(address), prefixLength, nodeId],
   );
 }
 
