@@ -1,4 +1,4 @@
-import { formatSize, joinNames } from '#libs/domain';
+import { formatSize, isPrivateAddress, joinNames } from '#libs/domain';
 import { counted } from '#libs/pool';
 import type { LostCluster } from './lost-cluster.js';
 import type { AddressMoves } from './new-addresses.js';
@@ -56,9 +56,17 @@ export function listNotes({ cluster, moves, quorumIp, isRehearsal }: RecoveryPla
       .filter((address) => lost.has(address) && address !== quorumIp && !moves.has(address))
       .map((address) => `${address} in ${zone.name}`),
   );
+  const hidden = cluster.addresses
+    .filter(({ address }) => !isPrivateAddress(address) || cluster.addressesBehindNat.includes(address))
+    .map(({ address }) => moves.get(address) ?? address)
+    .filter(isPrivateAddress);
   const changes = [...moves].map(([from, to]) => `${from} to ${to}`);
   return [
     ...ifAny(changes, 'Change these addresses at registrars, at other DNS providers and in reverse DNS'),
+    ...ifAny(
+      [...new Set(hidden)],
+      'Behind NAT, set the --public-address of these private addresses, and use that in DNS',
+    ),
     ...ifAny(outdated, 'These DNS records point to a lost server'),
     ...ifAny(external, 'These external NFS and database servers keep their data, and must let this host in'),
     ...ifAny(

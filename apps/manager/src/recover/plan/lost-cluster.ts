@@ -41,6 +41,8 @@ export interface LostCluster {
   /** The roles that one node needs to do all the work. */
   readonly roles: MachineRole[];
   readonly addresses: readonly ServiceAddress[];
+  /** Those of `addresses` that have a public address. */
+  readonly addressesBehindNat: readonly string[];
   readonly zones: readonly Zone[];
   readonly counts: Readonly<Record<'sites' | 'databases' | 'mailboxes' | 'smsAccounts' | 'users', number>>;
   /** The size of the files on the stores, when it was last measured. */
@@ -58,6 +60,9 @@ const ROLES = `SELECT 'director' AS name WHERE EXISTS (SELECT FROM address WHERE
   UNION ALL SELECT 'dns' WHERE EXISTS (SELECT FROM dns_service)
   UNION ALL SELECT 'mail' WHERE EXISTS (SELECT FROM mail_service)
   UNION ALL SELECT 'sms' WHERE EXISTS (SELECT FROM sms_account) OR EXISTS (SELECT FROM sms_link)`;
+
+const BEHIND_NAT = `SELECT address AS name FROM address WHERE public_address IS NOT NULL
+  UNION SELECT spec->>'address' FROM mail_service WHERE spec->>'publicAddress' <> ''`;
 
 export async function readLostCluster(tx: EntityManager): Promise<LostCluster> {
   const listNames = async <T extends string>(from: string): Promise<T[]> =>
@@ -86,6 +91,7 @@ export async function readLostCluster(tx: EntityManager): Promise<LostCluster> {
        WHERE spec->>'address' NOT IN (SELECT address FROM address WHERE node_id IS NOT NULL) ORDER BY use DESC, address`,
       ),
     ),
+    addressesBehindNat: await listNames(`(${BEHIND_NAT}) translated`),
     zones: await rowsOf(tx, `SELECT id, name, spec->'records' AS records FROM site_object WHERE kind = 'dns-zone'`),
     counts: {
       sites: await count(`site WHERE state <> 'archived'`),

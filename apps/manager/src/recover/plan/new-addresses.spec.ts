@@ -25,6 +25,17 @@ describe(decideAddresses.name, () => {
   });
 
   it.each([
+    ['2001:db8::2', '2001:db8:1::2', true],
+    ['2001:db8::2', 'fd00::2', false],
+    ['fd00:1::2', 'fd00::2', true],
+    ['192.0.2.2', '10.0.0.2', true],
+  ])('decides whether the node address %s becomes %s: %s', async (former, address, isMoved) => {
+    const lost = { addresses: [{ address: former, use: 'node address' }], zones: [] } as const;
+    const moves = await decideAddresses(lost, new Map(), [{ address, prefixLength: 24 }], null);
+    expect(moves.get(former)).toBe(isMoved ? address : undefined);
+  });
+
+  it.each([
     ['keeps the addresses in the same network', '192.0.2.2', '', {}],
     [
       'keeps a routed virtual IP',

@@ -59,7 +59,9 @@ const isAmong = (own: readonly MachineAddress[], address: string): boolean =>
 function chooseSuccessor(former: string, own: readonly MachineAddress[]): string {
   if (isAmong(own, former)) return former;
   const ofFamily = own.map(({ address }) => address).filter((address) => isIP(address) === isIP(former));
-  return ofFamily.find((address) => !isPrivateAddress(address)) ?? ofFamily[0] ?? former;
+  // NAT leads to a private address only in IPv4. An AAAA record that nobody reaches would also prevent certificates.
+  const fallback = isIP(former) === 4 || isPrivateAddress(former) ? ofFamily[0] : undefined;
+  return ofFamily.find((address) => !isPrivateAddress(address)) ?? fallback ?? former;
 }
 
 function assertKnown({ addresses, zones }: Pick<LostCluster, 'addresses' | 'zones'>, given: AddressMoves): void {
