@@ -11,7 +11,7 @@ import { type Actor, recordedActor } from '../platform/actor/actor.js';
 import { namesIn } from '../platform/common/names-in.js';
 import { lockUntilCommit } from '../platform/database/advisory-locks.js';
 import { OperationsService } from '../records/operations/operations.service.js';
-import { networkOf } from '../redundancy/groups/networks.js';
+import { warnOfMailAddress } from './mail-address.js';
 import {
   listHeldSiteIds,
   type Part,
@@ -25,7 +25,6 @@ import { readItems, readParts } from './read-parts.js';
 import { listMissingRoles, reassignServices, reassignStores } from './reassign-parts.js';
 import type { RecoverNode, RecoveryPlanView } from './recovery.dto.js';
 import { isLost, type PlacedPart, selectParts } from './select-parts.js';
-import { findProvider } from '../fleet/machine-documents/routed-addresses.js';
 import { readAddressProviders } from '../load-balancing/providers/address-provider.entity.js';
 
 export interface BegunRecovery {
@@ -82,7 +81,8 @@ export class Recoveries {
       ...(await reassignServices(tx, node, lostIds)),
       ...all.flatMap((part) => warnOfSilentNodes(part, members)),
     ];
-    if (parts.some(({ kind }) => kind === 'mail-service')) warnings.push(...(await warnOfMailAddress(tx, machine)));
+    const mail = parts.some(({ kind }) => kind === 'mail-service') ? await readMailService(tx) : undefined;
+    if (mail !== undefined) warnings.push(...warnOfMailAddress(mail.spec, machine, await readAddressProviders(tx)));
 
     const operationId = await this.createOperation(tx, actor, machine, parts);
     const recoveries: Recovery[] = [];
@@ -168,15 +168,6 @@ function warnOfSilentNodes(part: PlacedPart, members: readonly ReportingNode[]):
   const isSilent = part.nodes.every(({ id }) => members.find((one) => one.id === id)?.report === null);
   if (isLost(part) || !isSilent) return [];
   return [`No node of ${titleOf(part)} responds. To recover it too, first remove ${namesIn(part.nodes)} by force.`];
-}
-
-async function warnOfMailAddress(tx: EntityManager, { name, addresses }: Machine): Promise<string[]> {
-  const address = (await readMailService(tx))?.spec.address;
-  if (address === undefined || networkOf(address, addresses) !== undefined) return [];
-  if (findProvider(address, { addressProviders: await readAddressProviders(tx) }) !== undefined) return [];
-  return [
-    `The mail service cannot start until you change its address, because ${address} is in no network of ${name}.`,
-  ];
 }
 
 function describe({ kind, items, day }: Recovery): string {
