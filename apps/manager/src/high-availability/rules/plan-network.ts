@@ -1,4 +1,5 @@
 import { isInOverlay, overlayPrefixOf } from '#libs/net';
+import { counted } from '#libs/pool';
 import { findProvider } from '../../fleet/machine-documents/routed-addresses.js';
 import { type Facts, listNodeAddresses } from './facts.js';
 import { assignAddresses, type Layout } from './layout.js';
@@ -65,6 +66,25 @@ export function planSiteMove(facts: Facts, layout: Layout): PlannedStep[] {
   return when(moves.length > 0, step(title, { kind: 'sites-moved', moves }));
 }
 
+/** Names what still depends on the own address of a living node after the run. */
+function describeNodeAddressUsers(facts: Facts, layout: Layout): string[] {
+  const { lost, mailAddress } = layout;
+  const moves = listAddressMoves(facts, layout);
+  return facts.nodeAddresses.flatMap(({ address, nodeId }) => {
+    const stays = !moves.some(({ from }) => from === address);
+    const siteCount = facts.sites.filter((site) => site.address === address).length;
+    const users = [
+      ...when(stays && siteCount > 0, counted(siteCount, 'site')),
+      ...when(stays && facts.dnsAddresses.includes(address), 'the DNS service'),
+      ...when(mailAddress === null && facts.mail?.service.spec.address === address, 'the mail service'),
+    ].join(', ');
+    return when(
+      users !== '' && nodeId !== lost?.id,
+      `The node address ${address} cannot fail over. These stay there: ${users}.`,
+    );
+  });
+}
+
 export function listNetworkNotes(facts: Facts, layout: Layout): string[] {
   const { first, lost, overlay, addresses } = layout;
   const outside = assignAddresses(facts, first.id, addresses).filter(
@@ -87,6 +107,7 @@ export function listNetworkNotes(facts: Facts, layout: Layout): string[] {
       (address) =>
         `${address} was the own address of the lost server. Change the DNS records, and move the sites, that still use it.`,
     ),
+    ...describeNodeAddressUsers(facts, layout),
     ...staying.map(
       ({ name }) => `The service ${name} stays at an address that cannot move. Add it at the new address, too.`,
     ),
