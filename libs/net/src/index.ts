@@ -62,7 +62,7 @@ export {
   overlayPrefixOf,
   type OverlayNetworks,
 } from './overlay/addressing.js';
-export { parseExits, type Exit } from './overlay/exits.js';
+export { hasExit, parseExits, type Exit } from './overlay/exits.js';
 export { OVERLAY_TABLES, REMOVE_OVERLAY_TABLES, renderOverlayRules } from './overlay/return-rules.js';
 export {
   parseForwardingEntries,

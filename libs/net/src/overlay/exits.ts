@@ -1,4 +1,4 @@
-import type { AddressFamily } from '#libs/domain';
+import { type AddressFamily, familyOf, hostPrefixLength, isInNetwork, splitPrefix } from '#libs/domain';
 import { z } from 'zod';
 import { OVERLAY_DEVICE } from './addressing.js';
 
@@ -43,4 +43,13 @@ export function parseExits(lists: readonly string[], family: AddressFamily): Exi
       exits.set(route.dst, { family, destination: route.dst === 'default' ? null : route.dst, gateway, device: dev });
   }
   return [...exits.values()];
+}
+
+/** Whether replies from a virtual IP can be sent out: by a default route, or to clients in the address's own network. */
+export function hasExit(virtualIp: string, exits: readonly Exit[]): boolean {
+  return exits.some(({ family, destination }) => {
+    if (destination === null) return family === familyOf(virtualIp);
+    const { address, prefixLength = hostPrefixLength(family) } = splitPrefix(destination);
+    return prefixLength < hostPrefixLength(family) && isInNetwork(virtualIp, address, prefixLength);
+  });
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseExits } from './exits.js';
+import { hasExit, parseExits } from './exits.js';
 import { type DesiredSegment, parseForwardingEntries, parseReturnRouting, planSegment } from './segment.js';
 import { parseTunnel, planTunnel, renderEndpoint } from './tunnel.js';
 
@@ -79,6 +79,13 @@ describe('the segment', () => {
     expect(planSegment(desired, observed)).toEqual({ link: [], bridge: [], ipv4: [], ipv6: [] });
   });
 
+  it('removes its address of an earlier overlay', () => {
+    expect(planSegment(desired, { ...observed, addresses: ['10.9.9.1'] }).link).toEqual([
+      'address flush dev dnet0 to 10.9.9.1',
+      'address add 10.20.30.1/24 dev dnet0',
+    ]);
+  });
+
   it('forgets a director that has left', () => {
     expect(planSegment({ ...desired, peers: [] }, observed)).toMatchObject({
       bridge: [
@@ -111,4 +118,13 @@ it('orders the exits as the kernel does, however the routes are listed', () => {
     ]);
   });
   fc.assert(property, SEEDED);
+});
+
+it('finds no exit through a gateway of the other family', () => {
+  const routes = [
+    { dst: 'default', via: { family: 'inet6', host: 'fe80::1' }, dev: 'eth0' },
+    { dst: '10.0.0.0/24', dev: 'eth1' },
+  ];
+  const exits = parseExits([json(routes)], 'ipv4');
+  expect(['10.0.0.80', '198.51.100.80', '2001:db8::80'].filter((one) => hasExit(one, exits))).toEqual(['10.0.0.80']);
 });

@@ -74,6 +74,8 @@ function markReplies(directors: readonly OverlayPeer[], network: string, family:
   return [
     limitSegments(family),
     `${field} daddr ${network} return`,
+    // The router check asks whether this node itself may use the address.
+    `${family === 'ipv4' ? 'icmp' : 'icmpv6'} type echo-request return`,
     ...directors.flatMap((director) =>
       ofFamily(director.endpoints, family).map((address) => `${field} daddr ${address} ${returnTo(director)}`),
     ),

@@ -2,6 +2,7 @@ import { OVERLAY_NODES_MAX, type OverlaySection } from '#libs/contracts';
 import { type AddressFamily, canonicalAddress, familyOf } from '#libs/domain';
 import { z } from 'zod';
 import {
+  isInOverlay,
   OVERLAY_DEVICE,
   OVERLAY_MTU,
   OVERLAY_PREFIX_LENGTHS,
@@ -116,9 +117,12 @@ export function planReturnRouting(desired: ReturnRouting, observed: ReturnRoutin
 
 function planLink({ networks, hostNumber, families }: DesiredSegment, { link, addresses }: ObservedSegment): string[] {
   const mac = overlayMacOf(hostNumber);
+  // The agent may have been stopped while the overlay was turned off, and on again with another network.
+  const outdated = addresses.filter((address) => address.endsWith(`.${hostNumber}`) && !isInOverlay(address, networks));
   const isAsDesired = link.isUp && link.mtu === OVERLAY_MTU && link.mac === mac;
   return [
     ...(isAsDesired ? [] : [`link set ${OVERLAY_DEVICE} address ${mac} mtu ${OVERLAY_MTU} up`]),
+    ...outdated.map((address) => `address flush dev ${OVERLAY_DEVICE} to ${address}`),
     ...families.flatMap((family) => {
       const address = overlayAddressOf(networks, family, hostNumber);
       const command = `address add ${address}/${OVERLAY_PREFIX_LENGTHS[family]} dev ${OVERLAY_DEVICE}`;

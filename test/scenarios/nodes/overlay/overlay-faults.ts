@@ -2,7 +2,7 @@ import type { Schemas } from '#libs/api-client';
 import { OVERLAY_PORT } from '#libs/contracts';
 import { eventually, expect, expectEqual, waitUnlessEqual } from '../../../../lab/src/checks/expect.js';
 import type { Scenario } from '../../support/scenario.js';
-import { DIRECTORS, LATECOMER, MEMBERS, type OverlayCluster, WAIT_MS } from './overlay-cluster.js';
+import { DIRECTORS, LATECOMER, MEMBERS, type OverlayCluster, ROUTER, WAIT_MS } from './overlay-cluster.js';
 import { untilServed } from './visits.js';
 
 const [HOLDER] = DIRECTORS;
@@ -55,6 +55,9 @@ export const overlayFaults: Scenario<OverlayCluster> = {
     }
     await overlay.shell(LATECOMER, `: >${overlay.cluster.agent(LATECOMER).folder}/overlay.key; ip link delete dnet0`);
     measure(`after the loss of its key, ${LATECOMER.name} answers after ${await untilServed(overlay)} ms`);
+    await overlay.shell(HOLDER, 'ip -6 route delete default');
+    await overlay.untilState('degraded', /Replies from 2001:db8:2::80 need a default route/);
+    await overlay.shell(HOLDER, `ip route add default via ${ROUTER.ipv6}`);
     await whileDropping(overlay, 'iifname eth0', async () =>
       measure(`the second network carries the overlay after ${await untilServed(overlay)} ms`),
     );

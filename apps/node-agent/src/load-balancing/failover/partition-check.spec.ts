@@ -63,6 +63,16 @@ async function start(
 }
 
 describe(PartitionCheck.name, () => {
+  it('gives way if the overlay no longer leads to the store, although the witness answers outside it', async () => {
+    const document = twoServers([WITNESS]);
+    Object.assign(document.sections ?? {}, { overlay: { networks: { ipv4: '10.0.0.0' } } });
+    const [withStore, without] = [
+      await start(document, { hostsStore: true }),
+      await start(document, { isHolder: true }),
+    ];
+    expect([await withStore.lose([OTHER]), await without.lose([OTHER, STORE])]).toEqual(['neutral', 'isolated']);
+  });
+
   it.each([
     ['the holder loses the standby', true, [OTHER], 'claiming'],
     ['the standby loses the holder', false, [OTHER], 'neutral'],

@@ -1,6 +1,7 @@
 import type { FailoverSection, MachineState } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
 import type { NetworkPort } from '#libs/host';
+import { isInOverlay } from '#libs/net';
 import type { OwnAddress } from '../../machine/machine-facts.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
@@ -23,7 +24,7 @@ export interface PartitionCheckOptions {
 }
 
 /**
- * `isolated`: this director reaches no other node. `claiming`: another director is unreachable, and the clients should
+ * `isolated`: this director reaches no other node, or not its store in the overlay. `claiming`: another director is unreachable, and the clients should
  * come to this one. `neutral`: the decision is left to VRRP.
  */
 export type PartitionState = 'isolated' | 'claiming' | 'neutral';
@@ -39,7 +40,7 @@ interface View {
 }
 
 const STATE_MESSAGES: Readonly<Record<PartitionState, string>> = {
-  isolated: 'this director reaches no other node, and lowers its VRRP priority',
+  isolated: 'this director is cut off from the other nodes, and lowers its VRRP priority',
   claiming: 'another director is unreachable, so this director keeps announcing the virtual IPs',
   neutral: 'this director leaves the virtual IPs to VRRP again',
 };
@@ -103,7 +104,10 @@ export class PartitionCheck {
     const own = this.listOwnAddresses();
     const hasServer = listRealServers(document).some((address) => own.has(address) || reached.includes(address));
     if (reached.length <= hosts.length / 2 || silentStores.length > 0 || !hasServer) {
-      this.record(reached.length === 0 && silentDirectors.length === directors.length ? 'isolated' : 'neutral');
+      // If only the overlay is broken, other nodes still answer at their own addresses.
+      const isCutOff =
+        reached.length === 0 || silentStores.some((store) => isInOverlay(store, document.sections?.overlay?.networks));
+      this.record(isCutOff && silentDirectors.length === directors.length ? 'isolated' : 'neutral');
       return;
     }
     // Only the former holder claims an address, or the clients would alternate between the directors. The exception is

@@ -47,7 +47,8 @@ export function overlayFeature(
     packages: ({ overlay }) => neededIf(overlay !== undefined, OVERLAY_PROGRAMS),
     packageSets: { overlay: () => OVERLAY_PROGRAMS },
     report: (): Pick<MachineReport, 'overlay'> => {
-      const { publicKey, fault } = part;
+      const { publicKey } = part;
+      const fault = part.fault ?? part.exitFault;
       if (publicKey === null) return {};
       return { overlay: { publicKey, fault: fault === null ? null : oneLine(fault, 500), links: links.report() } };
     },

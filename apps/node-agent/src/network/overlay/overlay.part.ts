@@ -2,7 +2,7 @@ import { type MachineState, OVERLAY_PACKAGE, type OverlaySection } from '#libs/c
 import { canonicalAddress, virtualAddressesOf } from '#libs/domain';
 import { messageOf } from '#libs/errors';
 import { missingPackagesOf, type NetworkPort, type OverlaySegment, type OverlayTunnel } from '#libs/host';
-import { isInOverlay, OVERLAY_DEVICE, renderOverlayRules } from '#libs/net';
+import { hasExit, isInOverlay, OVERLAY_DEVICE, renderOverlayRules } from '#libs/net';
 import type { Failure, MachinePart, PartResult } from '../../machine-state/part.js';
 import type { Clock } from '../../shared/clock.js';
 import type { StateDirectory } from '../../shared/state-directory.js';
@@ -58,6 +58,8 @@ export class OverlayPart implements MachinePart {
   /** Null while the node is in no overlay. */
   publicKey: string | null = null;
   fault: string | null = null;
+  /** Why this director would lose replies, although its overlay works and its health checks pass. */
+  exitFault: string | null = null;
   private readonly tables = new OverlayTables();
   private checked: { readonly wanted: string; readonly atMs: number; readonly rules: readonly string[] } | null = null;
 
@@ -124,6 +126,11 @@ export class OverlayPart implements MachinePart {
     );
     await segment.setUp(wanted, steps);
     const exits = wanted.directed.length === 0 ? [] : await segment.readExits();
+    const stranded = wanted.directed.find((address) => !hasExit(address, exits));
+    this.exitFault =
+      stranded === undefined
+        ? null
+        : `Replies from ${stranded} need a default route with a gateway of the same IP version.`;
     return renderOverlayRules({ ...wanted, exits, ownAddresses: own.map(({ address }) => address) });
   }
 
