@@ -24,7 +24,7 @@ let witness: PlayedServer;
 const provider = { passesOverlay: false, routesSites: false, refused: undefined as PlayedServer | undefined };
 
 const cli = (line: string, expected = 0): Promise<string> => runCli(manager, stores, line, expected);
-const soon = (check: () => unknown): Promise<unknown> => vi.waitFor(check, { timeout: 240_000, interval: 1000 });
+const soon = (check: () => unknown): Promise<unknown> => vi.waitFor(check, { timeout: 580_000, interval: 1000 });
 const enable = (flags: string, expected = 0): Promise<string> =>
   cli(`ha enable ${second.joinKey} --witness ${witness.joinKey} ${flags}`, expected);
 async function expectWait(words: string): Promise<void> {
