@@ -115,7 +115,7 @@ function listSteps(pair: VisitedPair, provider: HetznerModel): Steps {
     "Check that both servers see the visitor's address": checkVisitorAddresses,
     'Send mail to the old address': () => checkMail(OWN_ADDRESS),
     'Turn the firewall on': async (cluster) => {
-      await cluster.cli('firewall enable --wait');
+      await cluster.cli('firewall enable --accept-warnings --wait');
       await cluster.cli('firewall confirm');
     },
     'Cut the power of the holder': observed(cutPowerOfHolder),
