@@ -120,13 +120,19 @@ export class Preparations {
    * Returns the network setups that each node needs as a real server, by node ID and without duplicates. Sorry servers
    * are included, because they must be ready before they are needed.
    */
-  byMachine(services: readonly ViewedVirtualService[]): Map<string, PreparationSet> {
+  ofServers(services: readonly ViewedVirtualService[]): Map<string, PreparationSet> {
     const all = new Map(this.view.machines.map(({ id }) => [id, new PreparationSet()]));
     for (const service of services) {
       const managers = service.realServers.flatMap((server) => this.ofManagers(server));
       for (const target of [...this.listTargets(service), ...managers])
         all.get(target.machine.id)?.add(...this.for(service, target));
     }
+    return all;
+  }
+
+  /** Returns all network setups that each node needs, by node ID. */
+  byMachine(services: readonly ViewedVirtualService[]): Map<string, PreparationSet> {
+    const all = this.ofServers(services);
     // A provider keeps routing to the former holder for a while, which can forward only packets to a local address.
     for (const virtualIp of this.shared) {
       if (findProvider(virtualIp, this.view) === undefined) continue;

@@ -7,7 +7,7 @@ import {
   type DirectorVirtualService,
   type RealServerPreparation,
 } from '#libs/contracts';
-import type { ClusterView, ViewedMachine, ViewedVirtualService } from '../cluster-view.js';
+import type { ClusterView, ViewedMachine, ViewedProvider, ViewedVirtualService } from '../cluster-view.js';
 import { foresee } from './foresee.js';
 import type { PreparationChange } from './preparation-change.js';
 import { rollOut, type Standing } from './roll-out.js';
@@ -394,4 +394,14 @@ describe('services with several addresses', () => {
     story.settle().publish({ virtualIps: virtualIps.slice(0, 1) });
     expect(story.prepared(nodeA)).toHaveLength(2);
   });
+});
+
+it('goes on when serving directors have set up a new routed address', () => {
+  const story = new Story();
+  story.publish({
+    floatingAddresses: new Set([VIP]),
+    addressProviders: [{ networks: [{ address: VIP, prefixLength: 32 }] } as unknown as ViewedProvider],
+    virtualServices: [service([server(director), server(second)])],
+  });
+  expect(story.waiting).toEqual(['D arriving', 'E arriving']);
 });

@@ -49,7 +49,7 @@ export function rollOut(view: ClusterView, standing: Standing, operationId: stri
   const takenOver = view.virtualServices.filter((service) => readiness.isTakenOver(service));
   const changes = [
     ...standing.changes.filter((change) => isOpen(change, needed)),
-    ...arriving(documents, readiness, preparations.byMachine(takenOver), operationId),
+    ...arriving(documents, readiness, preparations.ofServers(takenOver), operationId),
     ...departing.begun(documents, operationId),
   ];
   return { documents, changes };
