@@ -12,7 +12,7 @@ import { StoreEntity } from '../../storage/model/store.entity.js';
 import { conditionOf, type StoreCondition } from '../../storage/stores/store-status.js';
 import { judgeUploadServers } from '../../sites/uploads/upload-condition.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
-import { readNodeAddresses } from '../../load-balancing/addresses/read-addresses.js';
+import { readSiteNodeAddresses } from '../../sites/core/site-addresses.js';
 
 type Site = Pick<SiteEntity, 'id' | 'name' | 'state' | 'storeId' | 'createdAt' | 'virtualIp'> & {
   readonly domain: string | null;
@@ -33,7 +33,7 @@ export async function readHostingConditions(
 ): Promise<{ storage: Condition[]; sites: Condition[] }> {
   const stores = (await readEntities(tx, StoreEntity, 'ORDER BY id')).filter(({ id }) => !leftOutIds.has(id));
   const sites = (await preparedRows<Site>(tx, ACTIVE_SITES)).filter(({ storeId }) => !leftOutIds.has(storeId));
-  const served = new ServedSites(nodes, await readNodeAddresses(tx));
+  const served = new ServedSites(nodes, await readSiteNodeAddresses(tx));
   return {
     storage: stores.flatMap((store) => judgeStore(store.name, conditionOf(store, nodes), isRecent(store, now)) ?? []),
     sites: sites.flatMap(

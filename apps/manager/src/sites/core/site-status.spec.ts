@@ -28,6 +28,17 @@ describe(ServedSites.name, () => {
     expect(new ServedSites(machines).readCondition(SITE)).toMatchObject({ state, reason });
   });
 
+  it.each<[string, string, ReportingNode, object]>([
+    ['down', 'is no app server', { ...node('a', undefined), roles: [] }, { isAppServer: false }],
+    ['up', 'only balances', { ...node('a', undefined), roles: ['director'] }, { isAppServer: false, isBalanced: true }],
+    ['down', 'fails to serve it', node('a', 'failed'), {}],
+    ['unknown', 'is silent', node('a', null), {}],
+  ])('is %s at the address of a node that %s', (state, _name, owner, way) => {
+    const own = { address: '192.0.2.2', nodeId: 'a', isAppServer: true, isBalanced: false, ...way };
+    const served = new ServedSites([owner, node('b', 'serving')], [own]);
+    expect(served.readCondition({ ...SITE, virtualIp: own.address }).state).toBe(state);
+  });
+
   it('is degraded, and still served, when a node has a warning about it', () => {
     const sites = [{ id: 'S', state: 'serving', detail: 'is served', since: '', warning: 'It is open.' }];
     const warning: ReportingNode = { ...node('b', 'serving'), report: { sites } as MachineReport };

@@ -10,6 +10,13 @@ export interface SiteCondition {
   readonly nodes: readonly SiteNodeView[];
 }
 
+export interface SiteNodeAddress extends Pick<NodeAddress, 'address' | 'nodeId'> {
+  /** Whether a virtual service passes the visitors on. Otherwise only the address's own node can serve them. */
+  readonly isBalanced: boolean;
+  /** Whether that node has the role. Maintenance makes no difference, because it does not drain direct traffic. */
+  readonly isAppServer: boolean;
+}
+
 type JudgedSite = Pick<SiteEntity, 'id' | 'state' | 'storeId' | 'name'> & Partial<Pick<SiteEntity, 'virtualIp'>>;
 
 /** Indexes the nodes' reports by site. It is built once for a whole list of sites. */
@@ -18,11 +25,13 @@ export class ServedSites {
   /** The problems that stores report with site directories, by store id and site name. */
   private readonly folderFaults: ReadonlyMap<string, string>;
 
-  /** What is wrong with the node addresses whose node is silent or was removed. No other node answers there. */
+  /** What is wrong with the node addresses whose node is silent, was removed or serves no sites. */
   private readonly ownerFaults = new Map<string, Pick<SiteCondition, 'state' | 'reason'>>();
+  /** The id of the only node that serves an address. */
+  private readonly soleServers = new Map<string, string>();
 
-  constructor(machines: readonly ReportingNode[], nodeAddresses: readonly NodeAddress[] = []) {
-    for (const { address, nodeId } of nodeAddresses) {
+  constructor(machines: readonly ReportingNode[], nodeAddresses: readonly SiteNodeAddress[] = []) {
+    for (const { address, nodeId, isBalanced, isAppServer } of nodeAddresses) {
       const owner = machines.find(({ id }) => id === nodeId);
       if (owner === undefined)
         this.ownerFaults.set(address, {
@@ -34,6 +43,12 @@ export class ServedSites {
           state: 'unknown',
           reason: `Only ${owner.name} has its address ${address}. ${owner.silence}`,
         });
+      else if (!isBalanced && !isAppServer)
+        this.ownerFaults.set(address, {
+          state: 'down',
+          reason: `Its address ${address} belongs to ${owner.name}, which does not have the role app-server. Give the node that role, or the site another address.`,
+        });
+      else if (!isBalanced) this.soleServers.set(address, nodeId);
     }
     this.nodes = machines
       .filter(({ roles }) => roles.includes('app-server'))
@@ -71,7 +86,9 @@ export class ServedSites {
         return toView('serving', 'The node serves too many sites to report each one.');
       return toView('waiting', `${machine.name} has not set up the site yet.`);
     });
-    const served = this.ownerFaults.get(virtualIp) ?? summary(nodes);
+    const sole = nodes.find(({ nodeId }) => nodeId === this.soleServers.get(virtualIp));
+    const isCutOff = sole !== undefined && !ANSWERING.includes(sole.state);
+    const served = this.ownerFaults.get(virtualIp) ?? summary(isCutOff ? [sole] : nodes);
     const warning = this.nodes.map(({ sites }) => sites.get(id)?.warning).find((one) => one !== undefined);
     const fault =
       this.findDirectoryFault({ storeId, name }) ?? (served.state === 'up' ? (addressFault ?? warning) : undefined);

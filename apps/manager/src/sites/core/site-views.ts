@@ -22,7 +22,7 @@ import { ServedSites } from './site-status.js';
 import { SiteHistory } from './site-history.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 import { AddressPairs } from './address-pairs.js';
-import { readNodeAddresses } from '../../load-balancing/addresses/read-addresses.js';
+import { readSiteNodeAddresses } from './site-addresses.js';
 
 /** Builds the API views of sites, with the same number of queries for any number of sites. */
 @Injectable()
@@ -58,7 +58,7 @@ export class SiteViews {
       `SELECT id, name, state, store_id AS "storeId", virtual_ip AS "virtualIp" FROM site WHERE state = 'active'`,
     );
     const machines = await this.reports.readAll();
-    const served = new ServedSites(machines, await readNodeAddresses(this.transactor.reader));
+    const served = new ServedSites(machines, await readSiteNodeAddresses(this.transactor.reader));
     const pairFaults = await this.pairs.findFaults(active, await readAddressBook(reader), machines);
     return active
       .filter((site) => served.readCondition(site).state !== 'up' || pairFaults.has(site.virtualIp))
@@ -68,7 +68,7 @@ export class SiteViews {
   /** `isBrief` leaves out the certificates' chains. */
   async views(sites: readonly SiteEntity[], isBrief = false): Promise<SiteView[]> {
     const machines = await this.reports.readAll();
-    const served = new ServedSites(machines, await readNodeAddresses(this.transactor.reader));
+    const served = new ServedSites(machines, await readSiteNodeAddresses(this.transactor.reader));
     const book = await readAddressBook(this.transactor.reader);
     const pairFaults = await this.pairs.findFaults(sites, book, machines);
     const phpReports = new PhpReports(machines);
