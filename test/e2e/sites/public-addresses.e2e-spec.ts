@@ -7,6 +7,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { freePort } from '#libs/testing';
 import { run } from '../../../apps/cli/src/run.js';
+import { AddressActions } from '../../../apps/manager/src/high-availability/address-actions.js';
+import { SYSTEM_ACTOR } from '../../../apps/manager/src/platform/actor/system-actor.js';
 import { NewSiteNodes } from '../../../apps/manager/src/sites/core/new-nodes.js';
 import { ProxyListDownloads } from '../../../apps/manager/src/sites/proxies/list-downloads.js';
 import { Pebble } from '../../shared/servers/pebble.js';
@@ -253,4 +255,11 @@ it('orders a certificate for names that resolve to a public address and to a pro
     });
   await expect.poll(() => visitThrough(ROUTER), SOON).toBe(301);
   expect(await visitThrough(PROXY)).toBe(200);
+});
+
+it('pairs the site addresses of "ha enable" also if the IPv6 address was added before', async () => {
+  await directorate('addresses add 2001:db8::99');
+  const action = { kind: 'offer-services', addresses: ['10.0.0.99', '2001:db8::99'] } as const;
+  await manager.app.get(AddressActions, { strict: false }).carryOut(SYSTEM_ACTOR, action);
+  expect(await directorate('addresses show 2001:db8::99')).toContain('10.0.0.99');
 });

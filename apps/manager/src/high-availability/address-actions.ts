@@ -121,7 +121,7 @@ export class AddressActions {
         action: 'high-availability.offer',
         title: `Offer the sites at ${address}`,
         work: async (tx) => {
-          const object = await this.ensureAddress(tx, address, address === ipv4 ? undefined : ipv4);
+          const object = await this.ensureAddress(tx, actor, address, address === ipv4 ? undefined : ipv4);
           await this.siteServices.provide(tx, actor, TERMS, [{ virtualIp: address, needsTls: true }]);
           return {
             subject: { type: 'address', id: object.id, name: address },
@@ -142,11 +142,16 @@ export class AddressActions {
 
   private async ensureAddress(
     tx: EntityManager,
+    actor: Actor,
     address: string,
     pairedWith: string | undefined,
   ): Promise<AddressEntity> {
     const spec = pairedWith === undefined ? { address } : { address, pairedWith };
-    return (await tx.findOneBy(AddressEntity, { address })) ?? this.addresses.add(tx, spec, [], '/spec');
+    const present = await tx.findOneBy(AddressEntity, { address });
+    if (present === null) return this.addresses.add(tx, spec, [], '/spec');
+    if (pairedWith === undefined || pairedWith === present.pairedWith) return present;
+    const pairing = this.addresses.modification(actor, present.id, { spec: { pairedWith } }, ANY, TERMS);
+    return (await pairing.work(tx)).object;
   }
 
   /** Every port is checked at the HTTP listener, because the listeners for TLS are open only with a certificate. */

@@ -13,6 +13,7 @@ import { Reports } from '../fleet/node-reports/reports.js';
 import { balances, SiteServices } from '../sites/core/site-services.js';
 import { readTrustedProxies } from '../sites/model/trusted-proxy.js';
 import { StoreEntity } from '../storage/model/store.entity.js';
+import { readAddressBook } from '../load-balancing/addresses/address-book.js';
 import { Failover } from '../load-balancing/failover/failover.service.js';
 import { RealServerEntity } from '../load-balancing/services/real-server.entity.js';
 import { VirtualServiceEntity } from '../load-balancing/services/virtual-service.entity.js';
@@ -76,6 +77,7 @@ export class FactsReader {
       overlayNodes: (await this.overlay.view(overlay)).nodes,
       virtualIps: virtualIps.map(({ address }) => address),
       nodeAddresses,
+      addressBook: await readAddressBook(reader),
       addressProviders,
       movableAddresses: snapshot.settings.spec.movableAddresses ?? [],
       sites,

@@ -6,6 +6,7 @@ import type { NodeAddress, ViewedMachine, ViewedProvider } from '../../fleet/mac
 import type { RealServerStatus } from '../../fleet/observations/observed-status.js';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { StoreEntity } from '../../storage/model/store.entity.js';
+import type { AddressBook } from '../../load-balancing/addresses/address-book.js';
 import type { FailoverView } from '../../load-balancing/failover/failover.dto.js';
 import type { RealServerEntity } from '../../load-balancing/services/real-server.entity.js';
 import type { MailCondition } from '../../mail/status/mail-conditions.js';
@@ -60,6 +61,7 @@ export interface Facts {
   readonly overlayNodes: readonly OverlayNodeView[];
   readonly virtualIps: readonly string[];
   readonly nodeAddresses: readonly NodeAddress[];
+  readonly addressBook: AddressBook;
   readonly addressProviders: readonly ViewedProvider[];
   /** The addresses of which the admin has said that they move without an address provider. */
   readonly movableAddresses: readonly string[];

@@ -1,18 +1,17 @@
 import { familyOf } from '#libs/domain';
 import { PAIRING_TAG } from '../../load-balancing/services/node-address-rules.js';
 import { describeRoutingWait } from '../../fleet/node-reports/routing.js';
-import { networkOf } from '../../redundancy/groups/networks.js';
 import {
   type Facts,
   findOverlayAddress,
   isInService,
   listNodeAddresses,
   listServersOn,
-  type NodeFacts,
   whyUnanswered,
 } from './facts.js';
 import { isBusy } from './judge-serving.js';
 import { when } from './planned-step.js';
+import { findNearAddress } from './public-addresses.js';
 import { whyDirectorsUnready, whyRoleUnready } from './readiness.js';
 import type { AddressMove } from './run.js';
 import { act, assertPresent, getNode, type Situation, type Verdict, waitFor } from './verdict.js';
@@ -20,20 +19,11 @@ import { act, assertPresent, getNode, type Situation, type Verdict, waitFor } fr
 /** Each site is a change of its own, so the run records its progress after this many. */
 const SITES_AT_ONCE = 20;
 
-/** Finds an address of the second server from which replies can return through the first server. */
-function findDetourTarget(facts: Facts, first: NodeFacts, second: NodeFacts, address: string): string | undefined {
-  const family = familyOf(address);
-  const near = second.addresses.find(
-    (one) => familyOf(one.address) === family && networkOf(one.address, first.addresses) !== undefined,
-  );
-  return findOverlayAddress(facts, second, family) ?? near?.address;
-}
-
 /** Balances the first server's own addresses to both servers, so that they answer while the sites on the first stop. */
 export function judgeDetour({ facts, firstId, secondId }: Situation): Verdict {
   const [first, second] = [getNode(facts, firstId), getNode(facts, secondId)];
   for (const address of listNodeAddresses(facts, firstId)) {
-    const target = findDetourTarget(facts, first, second, address);
+    const target = findOverlayAddress(facts, second, familyOf(address)) ?? findNearAddress(first, second, address);
     const present = facts.services.filter(({ addresses }) => addresses.includes(address));
     const port = facts.sitePorts.find((one) => !present.some((service) => service.balances(one)));
     if (target !== undefined && port !== undefined) return act({ kind: 'add-detour', address, port, target });

@@ -33,6 +33,7 @@ export function findNetworkObstacles(facts: Facts, layout: Layout, owners: reado
   return [
     ...tooOld,
     ...findMissingAddresses(facts, layout),
+    ...findOtherPartners(facts, layout),
     ...(ofProviders.length > 0 ? ofProviders : findAddressFaults(facts, layout, owners)),
   ];
 }
@@ -65,6 +66,19 @@ function findMissingAddresses(facts: Facts, { first, siteAddresses, mailAddress 
       'The address for mail must be an IPv4 address.',
     ),
   ];
+}
+
+/** The run pairs the two addresses of the sites. Ending another pair for that would take an address from its sites. */
+function findOtherPartners({ addressBook }: Facts, { siteAddresses }: Layout): string[] {
+  if (siteAddresses.length < 2) return [];
+  return siteAddresses.flatMap((address) =>
+    addressBook
+      .listPair(address)
+      .filter((partner) => !siteAddresses.includes(partner))
+      .map(
+        (partner) => `${address} is already paired with ${partner}. Give these two for the sites, or end their pair.`,
+      ),
+  );
 }
 
 function findProviderObstacles(facts: Facts, layout: Layout): string[] {

@@ -7,6 +7,7 @@ import { type Facts, listNodeAddresses, listServersOn, type NodeFacts } from './
 import { assignAddresses, type Host, type Layout, listDatabases, listSharedRoles, listStores } from './layout.js';
 import { planMailAddress, planOverlay, planProviderCheck, planPublicServices, planSiteMove } from './plan-network.js';
 import { install, MAIL_PAUSE, step, when } from './planned-step.js';
+import { findNearAddress } from './public-addresses.js';
 import type { PlannedStep } from './run.js';
 
 const STORE_PAUSE = 'Requests to sites wait while the store is mounted again, and some fail.';
@@ -91,7 +92,7 @@ const planTieBreaker = ({ routerAddress: address }: Layout): PlannedStep[] =>
 
 function planSites(
   facts: Facts,
-  { first, second, storeDevice, mailAddress }: Layout,
+  { first, second, storeDevice, mailAddress, overlay }: Layout,
   roles: readonly MachineRole[],
   addressOf: (id: string) => string,
 ): PlannedStep[] {
@@ -115,7 +116,9 @@ function planSites(
     STORE_PAUSE,
   );
   const copy = step(`Copy the store ${name} to ${second.name}`, { kind: 'replica-in-sync', storeId });
-  const own = when(first.roles.includes('director'), ...listNodeAddresses(facts, first.id)).join(' and ');
+  const nodeAddresses = when(first.roles.includes('director'), ...listNodeAddresses(facts, first.id));
+  const paused = nodeAddresses.filter((one) => overlay === null && findNearAddress(first, second, one) === undefined);
+  const own = nodeAddresses.filter((one) => !paused.includes(one)).join(' and ');
   const endDetour = step(
     "Stop balancing the server's own address",
     { kind: 'no-detour' },
@@ -139,6 +142,10 @@ function planSites(
       { kind: 'not-serving' },
       [
         'Transfers and cron jobs that still run there are ended.',
+        ...paused.map(
+          (one) =>
+            `Until the sites return, they do not answer at ${one}, because ${second.name} has no address in that network.`,
+        ),
         ...when(hasMail, MAIL_PAUSE),
         ...when(hasOldMailAddress, 'Until mail returns, its old address refuses connections, and senders retry.'),
       ].join(' '),

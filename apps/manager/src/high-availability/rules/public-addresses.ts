@@ -1,8 +1,9 @@
 import { familyOf } from '#libs/domain';
 import { isInOverlay } from '#libs/net';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
+import { networkOf } from '../../redundancy/groups/networks.js';
 import { type Facts, listNodeAddresses, PANEL_TAG } from './facts.js';
-import { assignAddresses, type Layout } from './layout.js';
+import { assignAddresses, type Host, type Layout } from './layout.js';
 import type { AddressMove } from './run.js';
 
 /** Whether clients depend on an address that stays with the first server. In a finished pair, that is the admin's choice. */
@@ -46,3 +47,9 @@ export function choosePanelAddress(facts: Facts, layout: Layout): string | undef
     (one) => familyOf(one) === 'ipv4' && !isInOverlay(one, layout.overlay),
   );
 }
+
+/** Finds an address of the second server from which replies for `address` can return through the first server. */
+export const findNearAddress = (first: Host, second: Host, address: string): string | undefined =>
+  second.addresses.find(
+    (one) => familyOf(one.address) === familyOf(address) && networkOf(one.address, first.addresses) !== undefined,
+  )?.address;
