@@ -39,6 +39,7 @@ const BESIDE = [
   'keepalived',
   'wireguard-tools',
   'wireguard-go',
+  'ethtool',
   'mariadb-backup',
   'nginx-light',
   'knot',

@@ -12,7 +12,7 @@ export async function rentServer(
 ): Promise<Machine> {
   const server = await installServer(grounds, host);
   await routeContainer(server);
-  await server.run(`directorate-setup ${setup} && sync`);
+  await server.run(`apt install ethtool && directorate-setup ${setup} && sync`);
   await server.installKernel(ROUTED_SERVER);
   return server;
 }

@@ -36,13 +36,22 @@ table ip provider {
 }
 `;
 
+/** The driver of User-Mode Linux claims this feature, but sends garbage for the packets that a tunnel has merged. */
+const NO_FRAGMENT_LISTS = 'ethtool --features vec0 tx-scatter-gather-fraglist off';
+
 /** Boots a server with a /32 address. */
 export const ROUTED_SERVER: BootMethod = {
   ...USER_MODE_LINUX,
   async prepareRoot(machine) {
     await USER_MODE_LINUX.prepareRoot(machine);
     const file = join(machine.root, 'etc/network/interfaces');
-    await writeFile(file, (await readFile(file, 'utf8')).replace('/24\n', `/32\n  gateway ${SWITCH_ADDRESS}\n`));
+    await writeFile(
+      file,
+      (await readFile(file, 'utf8')).replace(
+        '/24\n',
+        `/32\n  gateway ${SWITCH_ADDRESS}\n  pre-up ${NO_FRAGMENT_LISTS}\n`,
+      ),
+    );
   },
 };
 

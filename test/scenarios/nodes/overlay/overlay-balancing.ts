@@ -13,8 +13,8 @@ import {
 } from './overlay-cluster.js';
 import { CONNECTIONS, connectTo, untilAllAnswer, untilServed } from './visits.js';
 
-/** Sends many full segments in both directions, and then prints the server's name. */
-const EXCHANGE = `head -c 20000 /dev/zero >&3; test $(head -c 20000 <&3 | wc -c) = 20000; echo WHO >&3; read name <&3`;
+/** Sends many full segments in both directions, compares them, and then prints the server's name. */
+const EXCHANGE = `seq 5000 8999 >&3; head -c 20000 <&3 | cmp - <(seq 5000 8999); echo WHO >&3; read name <&3`;
 
 /** Docker and ufw drop forwarded packets. */
 const FIREWALL =
