@@ -19,7 +19,7 @@ function createZone(index: number, serial = 1): ServedZone {
   const context = {
     zone,
     siteNames: [zone, `www.${zone}`],
-    siteAddress: '192.0.2.80',
+    siteAddresses: ['192.0.2.80'],
     nameServers: ['ns.example.net'],
     nameServerAddresses: [],
   };

@@ -45,7 +45,7 @@ export class TrialDrafts {
     if (faults.length > 0) throw invalidInput(faults);
     const draft = await this.settings.draft(tx, { name: 'trial', spec });
     const service = keyOf(draft);
-    const owner = { id: newId(this.clock.now()), key: service, policyId: draft.policyId };
+    const owner = { id: newId(this.clock.now()), key: service, policyId: draft.policyId, address: draft.address };
     const rows = await this.servers.make(tx, owner, realServers, (index) => `/realServers/${index}`);
     assertSound(toIpvsService(draft, rows), draft);
     const { combine } = draft.health;
