@@ -56,11 +56,7 @@ export function addAddresses(program: Command, sessionOf: SessionOf): void {
     .option('--node <node>', 'use an address that this node already has; it cannot fail over')
     .action(async (address: string, options: AddOptions, command: Command) => {
       const session = sessionOf(command);
-      const spec = {
-        address,
-        ...(options.node === undefined ? {} : { nodeId: await idOf('node', options.node, nodesOf(session)) }),
-        ...toSettings(options),
-      };
+      const spec = { address, ...(await toSettings(session, options)) };
       const params = { header: idempotent(), query: controlledQuery(options) };
       await reportChange(
         session,
@@ -71,10 +67,11 @@ export function addAddresses(program: Command, sessionOf: SessionOf): void {
 
   withSettings(noun.command('update <address>'))
     .description('change an address')
+    .option('--node <node>', 'for a node address: the node that has it now')
     .action(async (address: string, options: AddOptions, command: Command) => {
-      const spec = toSettings(options);
-      if (Object.keys(spec).length === 0) throw new UsageError('Name a setting to change, such as --public-address.');
       const session = sessionOf(command);
+      const spec = await toSettings(session, options);
+      if (Object.keys(spec).length === 0) throw new UsageError('Name a setting to change, such as --public-address.');
       const { body, etag } = await addressOf(session, address);
       const params = { path: { id: body.id }, header: { 'If-Match': etag }, query: controlledQuery(options) };
       const answer = await session.api.PATCH('/api/v1/addresses/{id}', { params, body: { spec } });
@@ -104,7 +101,11 @@ const withSettings = (command: Command): Command =>
 
 const nullIfNone = (text: string): string | null => (text === 'none' || text === '' ? null : text);
 
-const toSettings = ({ prefixLength, description, publicAddress, pairedWith }: AddOptions) => ({
+const toSettings = async (
+  session: Session,
+  { node, prefixLength, description, publicAddress, pairedWith }: AddOptions,
+) => ({
+  ...(node === undefined ? {} : { nodeId: await idOf('node', node, nodesOf(session)) }),
   ...(prefixLength === undefined ? {} : { prefixLength }),
   ...(description === undefined ? {} : { description }),
   ...(publicAddress === undefined ? {} : { publicAddress: nullIfNone(publicAddress) }),
