@@ -1,6 +1,6 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { TestCluster } from '../harness/cluster.js';
 import { newestDocuments } from '../harness/documents.js';
 import { MailNode } from '../harness/mail-node.js';
@@ -11,7 +11,7 @@ const OWN = '10.77.0.11';
 let cluster: TestCluster;
 let nodes: [MailNode, MailNode, MailNode];
 
-const cli = (line: string): Promise<string> => runCli(cluster.manager, cluster.stores, line, 0);
+const cli = (line: string, status = 0): Promise<string> => runCli(cluster.manager, cluster.stores, line, status);
 const documentOf = async ({ machine }: MailNode) => (await newestDocuments(cluster.manager)).get(machine.id);
 const readPurposes = () => cluster.manager.query(`SELECT purpose FROM address WHERE address = '${OWN}'`);
 
@@ -68,6 +68,50 @@ it('is added by a document', async () => {
   expect(await cli(`apply -f ${file} --yes`)).toContain('nothing was changed');
 });
 
+it('does not become a virtual IP again through a revision from before a recovery', async () => {
+  await cluster.manager.query('UPDATE address SET node_id = NULL');
+  await cli(`addresses update ${OWN} --description before`);
+  const [{ number }] = (await cluster.manager.query('SELECT max(number) AS number FROM configuration_revision')) as [
+    { number: number },
+  ];
+  await cluster.manager.query(`UPDATE address SET node_id = '${nodes[0].machine.id}'`);
+  await cli(`addresses update ${OWN} --description after`);
+  expect(await cli(`revisions restore ${number} --dry-run`, 5)).toContain(`${OWN} would become a virtual IP`);
+  await cli(`addresses update ${OWN} --description later`);
+  await cli(`revisions restore ${number + 1} --dry-run`);
+});
+
+it('gets another owner if that node has the address', async () => {
+  await cli('addresses add 10.77.0.12 --node node-2');
+  onTestFinished(async () => {
+    await cli('addresses remove 10.77.0.12');
+  });
+  await cluster.manager.query(`UPDATE address SET node_id = '${'7'.repeat(26)}' WHERE address = '10.77.0.12'`);
+  await cli('addresses update 10.77.0.12 --node node-2');
+  expect(await cli('addresses show 10.77.0.12')).toContain(nodes[1].machine.id);
+});
+
+it.each([
+  ['/dns-services', { nameServers: ['ns.hosting.example'], contact: 'dns@hosting.example' }],
+  ['/mail-services', { hostName: 'mail.hosting.example', store: 'main' }],
+])('is not the default of %s in a pair', async (path, spec) => {
+  const pair = {
+    id: '6'.repeat(26),
+    phase: 'starting',
+    prefixLength: 24,
+    inheritedIp: null,
+    fallback: 'manual',
+    stableSeconds: 60,
+    address: '10.77.0.200',
+    primaryId: nodes[0].machine.id,
+    secondaryId: nodes[1].machine.id,
+  };
+  await cluster.manager.query(`UPDATE cluster SET manager_pair = '${JSON.stringify(pair)}'`);
+  const { text } = await cluster.admin.post(`${path}?dryRun=true`, { name: 'main', spec });
+  await cluster.manager.query('UPDATE cluster SET manager_pair = NULL');
+  expect(text).toContain('is required, because a node address cannot fail over');
+});
+
 it('serves sites, DNS and mail there without a virtual service, a writer role or failover', async () => {
   await cli('sites add shop.example --user shop');
   await cli('sites dns-services add main --name-servers ns.hosting.example --contact dns@hosting.example');
@@ -112,6 +156,12 @@ it("keeps the other director's health checks independent of that node", async ()
     expect.objectContaining({ directorIp: OWN, checkedBy: ['10.77.0.12'] }),
   );
   expect(await addService({ port: 80 }, { address: '10.77.0.13' })).toContain('has a real server of web-10-77-0-80');
+});
+
+it('shows its sites as down if its node is no app server', async () => {
+  await cluster.manager.query(`UPDATE machine SET roles = array_remove(roles, 'app-server') WHERE name = 'node-1'`);
+  await cli(`addresses update ${OWN} --description unserved`);
+  await expect.poll(() => cli('sites show shop'), { timeout: 10_000 }).toContain('does not have the role app-server');
 });
 
 it('gives the address of a removed node to no other, and shows its sites as down', async () => {

@@ -13,6 +13,7 @@ import type { KindApi } from '../changes/kinds/kind-api.js';
 import { kindBodies, type NewObject, type ObjectPatch } from '../changes/kinds/kind-bodies.js';
 import { KindObjects } from '../changes/kinds/kind-objects.js';
 import { KindServices } from '../changes/kinds/kind-services.js';
+import { assertNodeAddressIsDefault } from '../load-balancing/addresses/node-addresses.js';
 import { readServiceAddresses, readNodeAddresses } from '../load-balancing/addresses/read-addresses.js';
 import type { Actor } from '../platform/actor/actor.js';
 import type { Precondition } from '../platform/http/headers/etag.js';
@@ -125,6 +126,7 @@ export class DnsServices extends KindObjects<DnsServiceEntity, Partial<DnsServic
 }
 
 async function readDefaultAddresses(tx: EntityManager): Promise<string[]> {
+  await assertNodeAddressIsDefault(tx, '/spec/addresses', 'Give a virtual IP, such as the one of the sites.');
   const addresses = (await readNodeAddresses(tx)).map(({ address }) => address);
   if (addresses.length > 0) return addresses.slice(0, ADDRESSES_MAX);
   throw invalidInput([{ pointer: '/spec/addresses', message: 'is required, because the cluster has no node address' }]);

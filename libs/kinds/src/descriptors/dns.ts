@@ -12,7 +12,7 @@ export const dnsService = defineKind({
       type: 'text',
       isList: true,
       label: 'Addresses',
-      help: 'The virtual IPs at which the nodes with the role dns answer. If empty, the node addresses are used.',
+      help: 'The virtual IPs at which the nodes with the role dns answer. If empty, a cluster with one manager uses its node addresses.',
       default: '',
       example: '192.0.2.53',
       isColumn: true,

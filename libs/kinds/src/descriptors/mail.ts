@@ -18,7 +18,7 @@ export const mailService = defineKind({
     address: {
       type: 'text',
       label: 'Address',
-      help: 'An unused IPv4 address in the network of the nodes with the role mail, which moves with the service. If empty, the node address of the mail node is used.',
+      help: 'An unused IPv4 address in the network of the nodes with the role mail, which moves with the service. If empty, a cluster with one manager uses the node address of the mail node.',
       default: '',
       example: '192.0.2.25',
       isColumn: true,

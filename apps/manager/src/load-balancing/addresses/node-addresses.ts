@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { quorumCarriers } from '../../fleet/cluster/manager-pair.js';
+import { livingPair, quorumCarriers } from '../../fleet/cluster/manager-pair.js';
 import { readCluster } from '../../fleet/cluster/read-cluster.js';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
@@ -28,6 +28,12 @@ export async function checkNodeAddress(
   if (cluster.quorumIp === address && quorumCarriers(cluster) !== undefined)
     throw addressInUse(address, `${at}/address`, 'is the quorum IP, which moves with the manager');
   return own.prefixLength;
+}
+
+/** In a pair, a service gets a node address only if the admin names it. `hint` says what to give at `pointer` instead. */
+export async function assertNodeAddressIsDefault(tx: EntityManager, pointer: string, hint: string): Promise<void> {
+  if (livingPair(await readCluster(tx)) === null) return;
+  throw invalidInput([{ pointer, message: 'is required, because a node address cannot fail over', hint }]);
 }
 
 /**

@@ -23,6 +23,7 @@ import { RoleSources } from '../../redundancy/sources/role-sources.js';
 import { MailConditions } from '../status/mail-conditions.js';
 import { listMailNodes } from '../model/mail-nodes.js';
 import { mailServiceApi, type MailServiceStatusView } from './mail-service.dto.js';
+import { assertNodeAddressIsDefault } from '../../load-balancing/addresses/node-addresses.js';
 import { assertServesMail, chooseNodeAddress, findFormerAddress } from './node-address.js';
 
 const CERTIFICATE_DAYS = 3650;
@@ -64,6 +65,7 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
     await this.assertIsOnlyOne(tx, present);
     const fields = await super.completeSpec(tx, written, present, row);
     const { hostName, store } = fields;
+    if (fields.address === '') await assertNodeAddressIsDefault(tx, '/spec/address', 'Give an unused IPv4 address.');
     const address = fields.address || chooseNodeAddress(await this.cluster.context(tx));
     const former = present?.spec;
     if (present === null) await assertRelayKeepsSenders(tx);
