@@ -27,6 +27,14 @@ const MOVES = [80, 81, 53, 26].map((last) => `--address=198.51.100.${last}=192.0
 const ALL_FLAGS = [...MOVES, '--address=2001:DB8::80=2001:db8:0::80', '--yes'];
 const OPT_OUTS = 30_000;
 const PANEL_SERVICE = { id: '7'.repeat(26), name: 'panel', port: 7443, tags: ['for:panel'] };
+const SORRY_SERVER = {
+  id: '4'.repeat(26),
+  address: '192.0.2.98',
+  port: 5222,
+  forwardingMethod: 'direct-routing',
+  weight: 1,
+  health: null,
+};
 const RECORDS = [
   { name: 'static', type: 'A', ttl: 300, value: '198.51.100.81' },
   { name: 'old-node', type: 'A', ttl: 300, value: '198.51.100.41' },
@@ -74,6 +82,25 @@ async function listPacks(): Promise<string[]> {
     .map((path) => join(data, path));
 }
 
+/** Returns the statements that add a service with one real server, which is not a node. */
+function addExternalService(digit: number, name: string, address: string, port: number): string[] {
+  const id = String(digit).repeat(26);
+  const server = {
+    id,
+    virtual_service_id: id,
+    node_id: null,
+    address: '192.0.2.99',
+    port,
+    forwarding_method: 'direct-routing',
+  };
+  const service = { id, name, address, port, protocol: 'tcp', family: 'ipv4' };
+  return [
+    `INSERT INTO virtual_service SELECT (jsonb_populate_record(t, '${JSON.stringify(service)}')).*
+       FROM virtual_service t WHERE kind = 'address' ORDER BY t.id LIMIT 1`,
+    `INSERT INTO real_server SELECT (jsonb_populate_record(t, '${JSON.stringify(server)}')).* FROM real_server t LIMIT 1`,
+  ];
+}
+
 let newestPacks: string[];
 
 /** The repository gets the backup of release 0.3, and a newer one of the same cluster. */
@@ -91,6 +118,11 @@ beforeAll(async () => {
        FROM machine WHERE name = 'sms-1')`,
     `INSERT INTO virtual_service SELECT (jsonb_populate_record(t, '${JSON.stringify(PANEL_SERVICE)}')).*
        FROM virtual_service t WHERE kind = 'address' ORDER BY t.id LIMIT 1`,
+    ...addExternalService(1, 'outer-ssh', '198.51.100.80', 22),
+    ...addExternalService(2, 'outer-chat', '198.51.100.80', 5222),
+    ...addExternalService(3, 'outer-talk', '198.51.100.81', 5222),
+    `UPDATE virtual_service SET pool = jsonb_set(pool, '{sorryServers}', '${JSON.stringify([SORRY_SERVER])}') WHERE port = 5222`,
+    `UPDATE address SET paired_with = '198.51.100.80' WHERE family = 'ipv6'`,
     `UPDATE cluster SET quorum_ip = '${HOST}'`,
     `UPDATE operation SET state = 'running', finished_at = NULL`,
   ])
@@ -184,6 +216,17 @@ it('recovers all IPv4 services onto the one address of a host', { timeout: 180_0
     { addresses: [HOST] },
   ]);
   expect(await query(single, `SELECT name FROM virtual_service WHERE name ~ '^(web|dns|sftp)-'`)).toEqual([]);
+  const outer = `SELECT name, forwarding_method, pool#>>'{sorryServers,0,forwardingMethod}' FROM virtual_service service
+    JOIN real_server ON virtual_service_id = service.id WHERE name LIKE 'outer-%'`;
+  expect(await query(single, outer)).toEqual(['outer-chat', 'masquerading', 'masquerading']);
+  expect(await query(single, 'SELECT address FROM address WHERE paired_with IS NOT NULL')).toEqual([]);
+  for (const words of [
+    'outer-ssh is removed',
+    'outer-talk is removed',
+    'outer-chat changes to masquerading',
+    'no longer paired',
+  ])
+    expect(lines.join('\n')).toContain(words);
 });
 
 it('makes the address of the host a node address if only mail moves there', { timeout: 180_000 }, async () => {
@@ -192,6 +235,7 @@ it('makes the address of the host a node address if only mail moves there', { ti
   const flags = ALL_FLAGS.map((flag) => flag.replace('=192.0.2.26', `=${HOST}`));
   await recoverManager(request(flags, { site: single.site }));
   expect(await query(single, 'SELECT address FROM address WHERE node_id IS NOT NULL')).toEqual([HOST]);
+  expect(await query(single, `SELECT paired_with FROM address WHERE family = 'ipv6'`)).toEqual(['192.0.2.80']);
 });
 
 describe('the recovery of the manager', { timeout: 180_000 }, () => {

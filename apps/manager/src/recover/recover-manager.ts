@@ -27,6 +27,7 @@ import type { RecoverOptions } from './options.js';
 import { describePlan, listNotes, type RecoveryPlan } from './plan/describe-plan.js';
 import { type LostCluster, readLostCluster } from './plan/lost-cluster.js';
 import { decideAddresses } from './plan/new-addresses.js';
+import { planOwnAddresses } from './plan/own-addresses.js';
 import { refuseSurvivors } from './plan/survivors.js';
 
 export interface Recovery {
@@ -124,7 +125,10 @@ async function makePlan(
         own.toSorted((one, other) => Number(other.address === quorumIp) - Number(one.address === quorumIp)),
         terminal,
       );
-  return { cluster, moves, quorumIp, isRehearsal };
+  // A rehearsal treats the old node addresses as its own.
+  const inherited = cluster.addresses.filter(({ use }) => isRehearsal && use === 'node address');
+  const ownAddresses = [quorumIp, ...[...own, ...inherited].map(({ address }) => address)];
+  return { cluster, moves, atOwnAddresses: planOwnAddresses(cluster, moves, ownAddresses), quorumIp, isRehearsal };
 }
 
 async function confirm({ options, terminal }: Recovery): Promise<void> {

@@ -1,7 +1,7 @@
 import { formatPorts, type PortRange, virtualAddressesOf } from '#libs/domain';
 import type { FieldFault } from '#libs/errors';
 import { type EntityManager, In } from 'typeorm';
-import { namedService } from '../../fleet/machine-documents/virtual-service-key.js';
+import { type NameColumns, namedService } from '../../fleet/machine-documents/virtual-service-key.js';
 import type { KnownMachine } from '../../fleet/machines/machine-directory.js';
 import { readNodeAddresses } from '../addresses/read-addresses.js';
 import { portsOf } from './packets/entrances.js';
@@ -14,6 +14,9 @@ import { VirtualServiceEntity } from './virtual-service.entity.js';
 export const PAIRING_TAG = 'for:pairing';
 /** SSH, the queue, the panel and the agent. Balancing them away would lock the admin out. */
 const VITAL_PORTS = [22, 7379, 7443, 7480].map((port): PortRange => ({ protocol: 'tcp', from: port, to: port }));
+
+export const cutsNodeOff = (service: NameColumns): boolean =>
+  service.port === 0 || sharedPorts(portsOf(service), VITAL_PORTS) !== null;
 
 interface Balanced {
   readonly service: ServiceDraft & { readonly id?: string };
@@ -47,7 +50,7 @@ function listPlaceFaults(service: ServiceDraft, { id, name, roles }: KnownMachin
     ];
   if (service.directorIds?.includes(id) === false)
     return [{ pointer: '/spec/directorIds', message: `must include ${name}, because only that node has the address` }];
-  if (service.port !== 0 && sharedPorts(portsOf(service), VITAL_PORTS) === null) return [];
+  if (!cutsNodeOff(service)) return [];
   const message = `would cut ${name} off, which needs ${VITAL_PORTS.map(formatPorts).join(', ')} at its own address`;
   return [{ pointer: service.kind === 'ports' ? '/spec/ports' : '/spec/port', message }];
 }

@@ -7,6 +7,7 @@ import { networkOf } from '../../redundancy/groups/networks.js';
 import { toNameSuffix } from '../../sites/core/site-services.js';
 import type { RecoveryPlan } from '../plan/describe-plan.js';
 import type { AddressMoves } from '../plan/new-addresses.js';
+import type { ServiceChange } from '../plan/own-addresses.js';
 import { listZoneAddresses, replaceRecordAddresses } from '../plan/zone-addresses.js';
 import { replaceAddress } from '../../load-balancing/addresses/replace-address.js';
 import { releaseLostAddress } from '../../load-balancing/addresses/node-addresses.js';
@@ -14,9 +15,11 @@ import { releaseLostAddress } from '../../load-balancing/addresses/node-addresse
 /** Replaces addresses wherever the configuration has them. An address of this host becomes a node address. */
 export async function moveAddresses(
   tx: EntityManager,
-  { cluster, moves, isRehearsal }: RecoveryPlan,
+  { cluster, moves, atOwnAddresses, isRehearsal }: RecoveryPlan,
   { nodeId, addresses: own }: { readonly nodeId: string; readonly addresses: readonly MachineAddress[] },
 ): Promise<void> {
+  for (const change of atOwnAddresses.services) await changeService(tx, change);
+  await tx.query('UPDATE address SET paired_with = NULL');
   for (const { address: from, use } of cluster.addresses) {
     const address = moves.get(from) ?? from;
     const isOwn = own.some((one) => one.address === address) || (isRehearsal && use === 'node address');
@@ -25,13 +28,14 @@ export async function moveAddresses(
       await releaseLostAddress(tx, from);
       continue;
     }
-    if (isOwn) await serveDirectly(tx, from);
     if (address !== from) await dropPublicAddress(tx, from);
     // The prefix length can differ also for an address that stays.
     const prefixLength = networkOf(address, own)?.prefixLength ?? hostPrefixLength(familyOf(address));
     await replaceAddress(tx, from, { address, prefixLength, nodeId: isOwn ? nodeId : null });
     if (isOwn && use === 'mail address') await ensureNodeAddress(tx, { address, prefixLength }, nodeId);
   }
+  for (const { ipv4, ipv6 } of atOwnAddresses.pairs)
+    await tx.query('UPDATE address SET paired_with = $1 WHERE address = $2', [ipv4, ipv6]);
   // The director then checks that no other host has an address before it assigns it.
   await tx.query(
     `INSERT INTO unasked_address SELECT id FROM address WHERE purpose = 'virtual-ip' ON CONFLICT DO NOTHING`,
@@ -50,17 +54,37 @@ export async function moveAddresses(
   await tx.query('UPDATE site_stamp SET stamp = DEFAULT');
 }
 
-/** This host answers at its own address without a virtual service, unless that leads to other hosts or ports. */
-async function serveDirectly(tx: EntityManager, address: string): Promise<void> {
-  const servers = 'virtual_service_id = service.id AND service.address = $1';
+async function changeService(tx: EntityManager, change: ServiceChange): Promise<void> {
+  const { name } = change;
+  switch (change.kind) {
+    case 'remove':
+      await tx.query('DELETE FROM virtual_service WHERE name = $1', [name]);
+      return;
+    case 'narrow':
+      await tx.query('UPDATE virtual_service SET address = ($2::text[])[1], addresses = $2 WHERE name = $1', [
+        name,
+        change.addresses,
+      ]);
+      return;
+    case 'masquerade':
+      await tx.query('DELETE FROM real_server WHERE id = ANY ($1)', [change.removedServerIds]);
+      await tx.query(
+        `UPDATE real_server SET forwarding_method = 'masquerading', tunnel = NULL, revision = revision + 1
+         WHERE virtual_service_id = (SELECT id FROM virtual_service WHERE name = $1)`,
+        [name],
+      );
+      if (change.hasSorryChange) await masqueradeSorryServers(tx, name);
+  }
+}
+
+/** The pool becomes the service's own, because its policy may also apply to services at virtual IPs. */
+async function masqueradeSorryServers(tx: EntityManager, name: string): Promise<void> {
   await tx.query(
-    `DELETE FROM real_server server USING virtual_service service
-     WHERE ${servers} AND node_id IS NOT NULL AND server.port IN (0, service.port)`,
-    [address],
-  );
-  await tx.query(
-    `DELETE FROM virtual_service service WHERE address = $1 AND NOT EXISTS (SELECT FROM real_server WHERE ${servers})`,
-    [address],
+    `UPDATE virtual_service SET overrides = array_append(array_remove(overrides, 'pool'), 'pool'),
+       pool = jsonb_set(pool, '{sorryServers}', (SELECT jsonb_agg(server || '{"forwardingMethod": "masquerading"}')
+         FROM jsonb_array_elements(pool->'sorryServers') server))
+     WHERE name = $1`,
+    [name],
   );
 }
 

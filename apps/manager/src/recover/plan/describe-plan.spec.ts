@@ -22,6 +22,7 @@ it.each([
   const notes = listNotes({
     cluster,
     moves: new Map(from === to ? [] : [[from, to]]),
+    atOwnAddresses: { services: [], pairs: [], notes: [] },
     quorumIp: to,
     isRehearsal: false,
   });

@@ -2,11 +2,13 @@ import { formatSize, isPrivateAddress, joinNames } from '#libs/domain';
 import { counted } from '#libs/pool';
 import type { LostCluster } from './lost-cluster.js';
 import type { AddressMoves } from './new-addresses.js';
+import type { OwnAddressPlan } from './own-addresses.js';
 import { listZoneAddresses } from './zone-addresses.js';
 
 export interface RecoveryPlan {
   readonly cluster: LostCluster;
   readonly moves: AddressMoves;
+  readonly atOwnAddresses: OwnAddressPlan;
   readonly quorumIp: string;
   readonly isRehearsal: boolean;
 }
@@ -43,7 +45,7 @@ export function describePlan({ cluster, moves, quorumIp, isRehearsal }: Recovery
 }
 
 /** Lists what the recovery leaves to the admin. */
-export function listNotes({ cluster, moves, quorumIp, isRehearsal }: RecoveryPlan): string[] {
+export function listNotes({ cluster, moves, atOwnAddresses, quorumIp, isRehearsal }: RecoveryPlan): string[] {
   const ifAny = (names: readonly string[], text: string): string[] =>
     names.length === 0 ? [] : [`${text}: ${joinNames(names, NAMES_SHOWN)}.`];
   const external = [...cluster.externalStores, ...cluster.externalDatabases];
@@ -62,6 +64,7 @@ export function listNotes({ cluster, moves, quorumIp, isRehearsal }: RecoveryPla
     .filter(isPrivateAddress);
   const changes = [...moves].map(([from, to]) => `${from} to ${to}`);
   return [
+    ...atOwnAddresses.notes,
     ...ifAny(changes, 'Change these addresses at registrars, at other DNS providers and in reverse DNS'),
     ...ifAny(
       [...new Set(hidden)],

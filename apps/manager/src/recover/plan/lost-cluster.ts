@@ -1,5 +1,10 @@
 import type { EntityManager } from 'typeorm';
+import type { PoolPolicy } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
+import type { NameColumns } from '../../fleet/machine-documents/virtual-service-key.js';
+import { PANEL_TAG } from '../../high-availability/rules/facts.js';
+import { PAIRING_TAG } from '../../load-balancing/services/node-address-rules.js';
+import type { RealServerEntity } from '../../load-balancing/services/real-server.entity.js';
 import type { MachineAddress } from '../../fleet/machines/machine.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { findProvider } from '../../fleet/machine-documents/routed-addresses.js';
@@ -18,6 +23,17 @@ export interface ServiceAddress {
   readonly use: 'virtual IP' | 'node address' | 'mail address';
   /** Whether an address provider can route it to a host in any network. */
   readonly isRouted?: boolean;
+}
+
+export interface AddressPair {
+  readonly ipv4: string;
+  readonly ipv6: string;
+}
+
+export interface LostService extends NameColumns {
+  readonly name: string;
+  readonly pool: Pick<PoolPolicy, 'sorryServers'>;
+  readonly servers: readonly Pick<RealServerEntity, 'id' | 'nodeId' | 'address' | 'port' | 'forwardingMethod'>[];
 }
 
 export interface ZoneRecord {
@@ -43,6 +59,11 @@ export interface LostCluster {
   readonly addresses: readonly ServiceAddress[];
   /** Those of `addresses` that have a public address. */
   readonly addressesBehindNat: readonly string[];
+  readonly addressPairs: readonly AddressPair[];
+  /** The virtual services that have an address, oldest first. */
+  readonly services: readonly LostService[];
+  /** The addresses of the cluster's own software, which has no virtual service at some of them. */
+  readonly listeners: readonly { readonly address: string; readonly user: 'sites' | 'DNS service' | 'mail service' }[];
   readonly zones: readonly Zone[];
   readonly counts: Readonly<Record<'sites' | 'databases' | 'mailboxes' | 'smsAccounts' | 'users', number>>;
   /** The size of the files on the stores, when it was last measured. */
@@ -63,6 +84,19 @@ const ROLES = `SELECT 'director' AS name WHERE EXISTS (SELECT FROM address WHERE
 
 const BEHIND_NAT = `SELECT address AS name FROM address WHERE public_address IS NOT NULL
   UNION SELECT spec->>'address' FROM mail_service WHERE spec->>'publicAddress' <> ''`;
+
+const PAIRS = `SELECT paired_with AS ipv4, address AS ipv6 FROM address
+  WHERE paired_with IN (SELECT address FROM address WHERE purpose = 'virtual-ip') ORDER BY id`;
+
+const SERVICES = `SELECT name, kind, family, protocol, address, port, addresses, ports, firewall_mark AS "firewallMark", pool,
+    (SELECT coalesce(json_agg(server), '[]') FROM (
+       SELECT id, node_id AS "nodeId", address, port, forwarding_method AS "forwardingMethod"
+       FROM real_server WHERE virtual_service_id = service.id) server) AS servers
+  FROM virtual_service service WHERE address IS NOT NULL AND NOT tags && $1 ORDER BY id`;
+
+const LISTENERS = `SELECT virtual_ip AS address, 'sites' AS "user" FROM site WHERE state <> 'archived'
+  UNION SELECT jsonb_array_elements_text(spec->'addresses'), 'DNS service' FROM dns_service
+  UNION SELECT spec->>'address', 'mail service' FROM mail_service`;
 
 export async function readLostCluster(tx: EntityManager): Promise<LostCluster> {
   const listNames = async <T extends string>(from: string): Promise<T[]> =>
@@ -92,6 +126,9 @@ export async function readLostCluster(tx: EntityManager): Promise<LostCluster> {
       ),
     ),
     addressesBehindNat: await listNames(`(${BEHIND_NAT}) translated`),
+    addressPairs: await rowsOf(tx, PAIRS),
+    services: await rowsOf(tx, SERVICES, [[PANEL_TAG, PAIRING_TAG]]),
+    listeners: await rowsOf(tx, LISTENERS),
     zones: await rowsOf(tx, `SELECT id, name, spec->'records' AS records FROM site_object WHERE kind = 'dns-zone'`),
     counts: {
       sites: await count(`site WHERE state <> 'archived'`),
