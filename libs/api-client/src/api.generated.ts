@@ -4422,57 +4422,6 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/api/v1/cluster/overlay": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        /** Shows the overlay network, and whether the nodes reach each other through it. */
-        get: operations["overlay.get"];
-        put?: never;
-        post?: never;
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/cluster/overlay/enable": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** Connects all nodes through an encrypted network of their own. Nodes that lack `wireguard-tools` install it. */
-        post: operations["overlay.enable"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
-    "/api/v1/cluster/overlay/disable": {
-        parameters: {
-            query?: never;
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        get?: never;
-        put?: never;
-        /** Removes the overlay network. This is refused while something depends on one of its addresses. */
-        post: operations["overlay.disable"];
-        delete?: never;
-        options?: never;
-        head?: never;
-        patch?: never;
-        trace?: never;
-    };
     "/api/v1/nodes/{id}/install-packages": {
         parameters: {
             query?: never;
@@ -4984,6 +4933,57 @@ export interface paths {
         head?: never;
         /** Extends or shortens a maintenance, or changes its reason or what happens at its end. */
         patch: operations["maintenance.change"];
+        trace?: never;
+    };
+    "/api/v1/cluster/overlay": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows the overlay network, and whether the nodes reach each other through it. */
+        get: operations["overlay.get"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cluster/overlay/enable": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Connects all nodes through an encrypted network of their own. Nodes that lack `wireguard-tools` install it. */
+        post: operations["overlay.enable"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cluster/overlay/disable": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Removes the overlay network. This is refused while something depends on one of its addresses. */
+        post: operations["overlay.disable"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
         trace?: never;
     };
     "/api/v1/statistics": {
@@ -13137,34 +13137,6 @@ export interface components {
              */
             confirmWithinSeconds?: number;
         };
-        OverlayNodeView: {
-            /** @description The node's IPv4 address in the overlay. Null if the overlay is full. */
-            address: string | null;
-            /**
-             * @description `up` means that the node reaches every other running node with packets of full size.
-             * @enum {string}
-             */
-            state: "up" | "connecting" | "down" | "unknown";
-            nodeId: string;
-            name: string;
-            reason: string;
-        };
-        OverlayView: {
-            /** @enum {string} */
-            state: "off" | "up" | "connecting" | "degraded";
-            /** @description The IPv4 network. Its hosts 200 to 254 are free for addresses that move. Null while the overlay is off. */
-            network: string | null;
-            ipv6Network: string | null;
-            nodes: components["schemas"]["OverlayNodeView"][];
-            reason: string;
-        };
-        EnableOverlay: {
-            /**
-             * @description A private IPv4 network with the prefix length 24. By default, the manager chooses one that no node uses.
-             * @example 10.20.30.0/24
-             */
-            network?: string;
-        };
         JoinKeyView: {
             /** @example 1 */
             version: number;
@@ -13850,6 +13822,34 @@ export interface components {
              *     stays in maintenance and an alarm is raised.
              */
             atExpiry?: components["schemas"]["MaintenanceAtExpiry"];
+        };
+        OverlayNodeView: {
+            /** @description The node's IPv4 address in the overlay. Null if the overlay is full. */
+            address: string | null;
+            /**
+             * @description `up` means that the node reaches every other running node with packets of full size.
+             * @enum {string}
+             */
+            state: "up" | "connecting" | "down" | "unknown";
+            nodeId: string;
+            name: string;
+            reason: string;
+        };
+        OverlayView: {
+            /** @enum {string} */
+            state: "off" | "up" | "connecting" | "degraded";
+            /** @description The IPv4 network. Its hosts 200 to 254 are free for addresses that move. Null while the overlay is off. */
+            network: string | null;
+            ipv6Network: string | null;
+            nodes: components["schemas"]["OverlayNodeView"][];
+            reason: string;
+        };
+        EnableOverlay: {
+            /**
+             * @description A private IPv4 network with the prefix length 24. By default, the manager chooses one that no node uses.
+             * @example 10.20.30.0/24
+             */
+            network?: string;
         };
         /** @enum {string} */
         StatisticsSubjectType: "cluster" | "virtual-service" | "real-server" | "node" | "director";
@@ -43895,242 +43895,6 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
-    "overlay.get": {
-        parameters: {
-            query?: {
-                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
-                fields?: string;
-            };
-            header?: never;
-            path?: never;
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description The object. */
-            200: {
-                headers: {
-                    /** @description The revision of the object. */
-                    ETag?: string;
-                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
-                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
-                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["OverlayView"];
-                };
-            };
-            401: components["responses"]["Unauthenticated"];
-            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
-            406: components["responses"]["NotAcceptable"];
-            429: components["responses"]["TooManyRequests"];
-            500: components["responses"]["Internal"];
-            503: components["responses"]["Unavailable"];
-        };
-    };
-    "overlay.enable": {
-        parameters: {
-            query?: {
-                /** @description If true, validates the change and shows what it would do, without applying it. */
-                dryRun?: boolean;
-            };
-            header?: {
-                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
-                Prefer?: string;
-                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
-                "Idempotency-Key"?: string;
-            };
-            path?: never;
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["EnableOverlay"];
-            };
-        };
-        responses: {
-            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
-            200: {
-                headers: {
-                    /** @description Whether the request changed anything. */
-                    "X-Changed"?: string;
-                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
-                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
-                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": {
-                        /** @description Null in a dry run. */
-                        operation: components["schemas"]["OperationView"] | null;
-                        /** @description Null if the object was deleted. */
-                        object: components["schemas"]["OverlayView"] | null;
-                        /** @description In a dry run, the steps that each node would run. */
-                        plan: components["schemas"]["MachinePlanView"][] | null;
-                        /** @description The affected services and servers. */
-                        impact: components["schemas"]["ImpactView"] | null;
-                        /** @description The configuration revision that the change created. */
-                        revision: number | null;
-                        /** @description False if everything was already as requested. */
-                        changed?: boolean;
-                        /** @description A suggested next step, such as adding a health check. */
-                        hint?: string;
-                    };
-                };
-            };
-            201: {
-                headers: {
-                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
-                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
-                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            /** @description Accepted. Poll the operation for the result. */
-            202: {
-                headers: {
-                    /** @description The URL of the operation. */
-                    Location?: string;
-                    /** @description Whether the request changed anything. */
-                    "X-Changed"?: string;
-                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
-                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
-                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": {
-                        /** @description Null in a dry run. */
-                        operation: components["schemas"]["OperationView"] | null;
-                        /** @description Null if the object was deleted. */
-                        object: components["schemas"]["OverlayView"] | null;
-                        /** @description In a dry run, the steps that each node would run. */
-                        plan: components["schemas"]["MachinePlanView"][] | null;
-                        /** @description The affected services and servers. */
-                        impact: components["schemas"]["ImpactView"] | null;
-                        /** @description The configuration revision that the change created. */
-                        revision: number | null;
-                        /** @description False if everything was already as requested. */
-                        changed?: boolean;
-                        /** @description A suggested next step, such as adding a health check. */
-                        hint?: string;
-                    };
-                };
-            };
-            400: components["responses"]["InvalidInputOrMalformedJson"];
-            401: components["responses"]["Unauthenticated"];
-            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
-            406: components["responses"]["NotAcceptable"];
-            409: components["responses"]["ConflictOrIdempotencyInProgressOrClusterNotSetUp"];
-            413: components["responses"]["PayloadTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["IdempotencyMismatch"];
-            429: components["responses"]["TooManyRequests"];
-            500: components["responses"]["Internal"];
-            503: components["responses"]["Unavailable"];
-        };
-    };
-    "overlay.disable": {
-        parameters: {
-            query?: {
-                /** @description If true, validates the change and shows what it would do, without applying it. */
-                dryRun?: boolean;
-            };
-            header?: {
-                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
-                Prefer?: string;
-                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
-                "Idempotency-Key"?: string;
-            };
-            path?: never;
-            cookie?: never;
-        };
-        requestBody?: never;
-        responses: {
-            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
-            200: {
-                headers: {
-                    /** @description Whether the request changed anything. */
-                    "X-Changed"?: string;
-                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
-                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
-                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": {
-                        /** @description Null in a dry run. */
-                        operation: components["schemas"]["OperationView"] | null;
-                        /** @description Null if the object was deleted. */
-                        object: components["schemas"]["OverlayView"] | null;
-                        /** @description In a dry run, the steps that each node would run. */
-                        plan: components["schemas"]["MachinePlanView"][] | null;
-                        /** @description The affected services and servers. */
-                        impact: components["schemas"]["ImpactView"] | null;
-                        /** @description The configuration revision that the change created. */
-                        revision: number | null;
-                        /** @description False if everything was already as requested. */
-                        changed?: boolean;
-                        /** @description A suggested next step, such as adding a health check. */
-                        hint?: string;
-                    };
-                };
-            };
-            201: {
-                headers: {
-                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
-                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
-                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
-            /** @description Accepted. Poll the operation for the result. */
-            202: {
-                headers: {
-                    /** @description The URL of the operation. */
-                    Location?: string;
-                    /** @description Whether the request changed anything. */
-                    "X-Changed"?: string;
-                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
-                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
-                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": {
-                        /** @description Null in a dry run. */
-                        operation: components["schemas"]["OperationView"] | null;
-                        /** @description Null if the object was deleted. */
-                        object: components["schemas"]["OverlayView"] | null;
-                        /** @description In a dry run, the steps that each node would run. */
-                        plan: components["schemas"]["MachinePlanView"][] | null;
-                        /** @description The affected services and servers. */
-                        impact: components["schemas"]["ImpactView"] | null;
-                        /** @description The configuration revision that the change created. */
-                        revision: number | null;
-                        /** @description False if everything was already as requested. */
-                        changed?: boolean;
-                        /** @description A suggested next step, such as adding a health check. */
-                        hint?: string;
-                    };
-                };
-            };
-            400: components["responses"]["InvalidInputOrMalformedJson"];
-            401: components["responses"]["Unauthenticated"];
-            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
-            406: components["responses"]["NotAcceptable"];
-            409: components["responses"]["ConflictOrIdempotencyInProgressOrClusterNotSetUp"];
-            413: components["responses"]["PayloadTooLarge"];
-            415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["IdempotencyMismatch"];
-            429: components["responses"]["TooManyRequests"];
-            500: components["responses"]["Internal"];
-            503: components["responses"]["Unavailable"];
-        };
-    };
     "packageInstallations.install": {
         parameters: {
             query?: {
@@ -46811,6 +46575,242 @@ export interface operations {
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "overlay.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OverlayView"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "overlay.enable": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EnableOverlay"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["OverlayView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            201: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["OverlayView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgressOrClusterNotSetUp"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "overlay.disable": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["OverlayView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            201: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["OverlayView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgressOrClusterNotSetUp"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];
