@@ -7,16 +7,7 @@ import { FORWARDING_METHODS } from '#libs/domain';
 import { allowsMethod, type NetworkPath } from '../../apps/manager/src/fleet/machines/network-paths.js';
 import { judgeByPackets } from '../../apps/manager/src/nodes/joining/network-checks.js';
 import { probePaths, type RunProbeStep } from '../../apps/manager/src/nodes/joining/probe-paths.js';
-import {
-  beside,
-  canMakeNamespaces,
-  here,
-  ip,
-  ipBatch,
-  run,
-  setUp,
-  tearDown,
-} from '../../libs/host/src/testing/namespaces.js';
+import { beside, canMakeNamespaces, here, ip, ipBatch, run, setUp, tearDown } from './namespaces.js';
 
 const PROVIDER = `${here}r`;
 const HOSTS = [

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { beside, canMakeNamespaces, here, ip, run, setUp, tearDown } from '../testing/namespaces.js';
-import { LinuxNetwork } from './linux-network.js';
+import { beside, canMakeNamespaces, here, ip, run, setUp, tearDown } from './namespaces.js';
+import { LinuxNetwork } from '#libs/host';
 
 describe.skipIf(!(await canMakeNamespaces()))(`${LinuxNetwork.name} in namespaces of its own`, () => {
   let folder: string;

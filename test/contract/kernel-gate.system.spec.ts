@@ -3,18 +3,8 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import {
-  beside,
-  canMakeNamespaces,
-  connectNamespaces,
-  here,
-  ip,
-  ipBatch,
-  run,
-  setUp,
-  tearDown,
-} from '../testing/namespaces.js';
-import { KernelGate } from './kernel-gate.js';
+import { beside, canMakeNamespaces, connectNamespaces, here, ip, ipBatch, run, setUp, tearDown } from './namespaces.js';
+import { KernelGate } from '#libs/host';
 
 const ALIASES = ['10.97.0.50', 'fd97::50'];
 const FORMER_MAC = '02:00:00:00:00:99';

@@ -4,10 +4,10 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { build } from 'esbuild';
-import { inlineEmbeddedFiles } from '../files/embed-file.js';
+import { inlineEmbeddedFiles } from '#libs/host';
 
 export const run = promisify(execFile);
-const libs = resolve(import.meta.dirname, '../../..');
+const libs = resolve(import.meta.dirname, '../../libs');
 export const [here, beside] = [`dtest-${process.pid}a`, `dtest-${process.pid}b`];
 export const ip = (...args: string[]): Promise<unknown> => run('ip', args);
 
@@ -69,7 +69,7 @@ export async function connectNamespaces(): Promise<void> {
 export async function setUp(program: string): Promise<string> {
   const directory = await mkdtemp(join(tmpdir(), 'directorate-contract-'));
   await symlink(resolve(libs, '../node_modules'), join(directory, 'node_modules'));
-  await bundle(resolve(libs, '../test/contract', program), join(directory, 'contract.mjs'));
+  await bundle(resolve(import.meta.dirname, program), join(directory, 'contract.mjs'));
   for (const namespace of [here, beside]) await ip('netns', 'add', namespace);
   await connectNamespaces();
   return directory;
