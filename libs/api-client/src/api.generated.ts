@@ -14688,7 +14688,7 @@ export interface components {
             };
         };
         DnsService: {
-            /** @description The virtual IPs at which the nodes with the role dns answer. If empty, the node addresses are used. */
+            /** @description The virtual IPs at which the nodes with the role dns answer. If empty, a cluster with one manager uses its node addresses. */
             addresses: string[];
             /** @description The host names in the NS records of every zone, including those of secondaries. */
             nameServers: string[];
@@ -14703,7 +14703,7 @@ export interface components {
         };
         DnsServiceSpec: {
             /**
-             * @description The virtual IPs at which the nodes with the role dns answer. If empty, the node addresses are used. The default is [].
+             * @description The virtual IPs at which the nodes with the role dns answer. If empty, a cluster with one manager uses its node addresses. The default is [].
              * @example [
              *       "192.0.2.53"
              *     ]
@@ -16357,7 +16357,7 @@ export interface components {
         MailService: {
             /** @description The name in MX records, in the certificate and in the settings of mail clients. */
             hostName: string;
-            /** @description An unused IPv4 address in the network of the nodes with the role mail, which moves with the service. If empty, the node address of the mail node is used. */
+            /** @description An unused IPv4 address in the network of the nodes with the role mail, which moves with the service. If empty, a cluster with one manager uses the node address of the mail node. */
             address: string;
             /** @description Behind 1:1 NAT: the address at which the internet reaches the service. A node address brings its own. */
             publicAddress: string;
@@ -16371,7 +16371,7 @@ export interface components {
              */
             hostName?: string;
             /**
-             * @description An unused IPv4 address in the network of the nodes with the role mail, which moves with the service. If empty, the node address of the mail node is used. The default is "".
+             * @description An unused IPv4 address in the network of the nodes with the role mail, which moves with the service. If empty, a cluster with one manager uses the node address of the mail node. The default is "".
              * @example 192.0.2.25
              */
             address?: string;
