@@ -46,6 +46,13 @@ ${settings}</VirtualHost>
   );
   return `# Written by Directorate's node agent.
 ModulePath /usr/lib/proftpd
+# These two are built into the server of Debian 12, but not into that of Debian 13.
+<IfModule !mod_ls.c>
+  LoadModule mod_ls.c
+</IfModule>
+<IfModule !mod_xfer.c>
+  LoadModule mod_xfer.c
+</IfModule>
 LoadModule mod_wrap2.c
 LoadModule mod_wrap2_file.c
 LoadModule ${protocol === 'sftp' ? 'mod_sftp.c' : 'mod_tls.c'}
@@ -72,7 +79,9 @@ function renderHostSettings(protocol: UploadProtocol, places: ProftpdPlaces): st
   return `ServerIdent off
 User nobody
 Group nogroup
-DelayEngine off
+<IfModule mod_delay.c>
+  DelayEngine off
+</IfModule>
 SyslogLevel notice
 TransferLog "${transferLog}"
 WtmpLog off
