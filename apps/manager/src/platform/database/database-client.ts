@@ -17,9 +17,10 @@ interface Way {
 
 /**
  * How long a pool keeps an unused connection. With pg's default of ten seconds, the manager's periodic work would keep
- * starting new PostgreSQL processes, and prepare its statements again in each.
+ * starting new PostgreSQL processes, and prepare its statements again in each. Each idle process takes about 7 MB, so a
+ * connection is kept only a little longer than the pause of work that runs every minute.
  */
-export const IDLE_CONNECTION_MS = 300_000;
+export const IDLE_CONNECTION_MS = 75_000;
 
 const ROLE = `SELECT pg_is_in_recovery() AS "isStandby", current_setting('default_transaction_read_only') = 'on' AS "isReadOnly"`;
 
