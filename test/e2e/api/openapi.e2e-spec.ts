@@ -126,7 +126,7 @@ describe('the OpenAPI document', () => {
   it('describes every body and every answer by a schema', () => {
     for (const { method, operationId, requestBody, responses, path } of operations()) {
       const isBodiless =
-        /\/(acknowledge|apply|backup-destination\/(kit|ssh-key)|backups\/examine|cancel|checks|confirm|cron-jobs\/\{id\}\/runs|diagnosis|director-drill|dns-zones\/\{id\}\/examine|dump|enable|hand-over|htaccess\/examine|install-packages|mail-domains\/\{id\}\/examine|proof|queue\/examine|readmit|rebalances|release|replay|restart|restore|resume|return|skip|test|undo|unlock|untie|zero)$/.test(
+        /\/(acknowledge|apply|backup-destination\/(kit|ssh-key)|backups\/examine|cancel|checks|confirm|cron-jobs\/\{id\}\/runs|diagnosis|director-drill|dns-zones\/\{id\}\/examine|dump|enable|firewall-checks|hand-over|htaccess\/examine|install-packages|mail-domains\/\{id\}\/examine|overlay\/disable|proof|queue\/examine|readmit|rebalances|release|replay|restart|restore|resume|return|skip|test|undo|unlock|untie|zero)$/.test(
           path,
         );
       if ((method === 'post' || method === 'put' || method === 'patch') && !isBodiless) {

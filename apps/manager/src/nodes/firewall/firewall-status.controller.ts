@@ -2,7 +2,7 @@ import { Controller, Get, HttpCode, Post } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { Actor } from '../../platform/actor/actor.js';
 import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
-import { Creates, Shows } from '../../platform/http/openapi.js';
+import { Creates, Refuses, Shows } from '../../platform/http/openapi.js';
 import { FirewallStatus } from './firewall-status.js';
 import { FirewallCheckView, FirewallStatusView } from './firewall.dto.js';
 
@@ -15,6 +15,7 @@ export class FirewallStatusController {
   /** Shows the state of each node's firewall, and the traffic that the node must accept. */
   @Get('firewall-status')
   @Shows(FirewallStatusView)
+  @Refuses()
   get(): Promise<FirewallStatusView> {
     return this.status.view();
   }

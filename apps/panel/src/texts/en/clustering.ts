@@ -18,7 +18,7 @@ export const clustering = {
       'two-nic': 'Nodes reach the manager on a second, private network.',
     },
     quorumIp: 'Quorum IP',
-    quorumHelp: 'Nodes reach the manager at this address. It can no longer be used for websites.',
+    quorumHelp: 'Nodes reach the manager at this address. It cannot also be a virtual IP.',
     noCandidate: 'This host has no address that matches the topology.',
     candidate: (device: string | null, isPrivate: boolean) =>
       [device, isPrivate ? 'private' : 'public'].filter((part) => part !== null).join(', '),
