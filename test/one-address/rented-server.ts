@@ -16,6 +16,7 @@ export const NEW_ADDRESS = '10.77.0.21';
 export const IPV6_ADDRESS = '2001:db8::11';
 const IPV6_GATEWAY = '2001:db8::100';
 export const DOMAIN = 'blog.example';
+export const MAIL_HOST = 'mail.hosting.example';
 const PATIENCE_MS = 300_000;
 /** The scripts of PHP's packages start thousands of processes, which is slow in User-Mode Linux. */
 export const WITH_APT = { timeoutMs: 2_400_000 };
@@ -38,6 +39,15 @@ const USE_RESOLVED = `apt install systemd-resolved && echo DNS=${SWITCH_ADDRESS}
 const PREINSTALL = `units='mariadb mariadb.socket postfix dovecot rspamd' && systemctl mask $units &&
   ${INSTALL_PHP} mariadb-server postfix dovecot-{imapd,pop3d,lmtpd,sieve} rspamd &&
   systemctl unmask $units && systemctl disable $units`;
+
+/** Other names must not resolve, or the spam filter would find every sender on its block lists. */
+async function pointNamesAt(ca: TestCa, address: string): Promise<void> {
+  await ca.changeDns('set-default-ipv4', { ip: '' });
+  for (const host of [DOMAIN, `www.${DOMAIN}`, MAIL_HOST, 'elsewhere.example']) {
+    await ca.changeDns('clear-a', { host });
+    await ca.changeDns('add-a', { host, addresses: [address] });
+  }
+}
 
 /** A server as a provider hands it over, with the packages installed. The switch plays the rest of the Internet. */
 export class RentedServer {
@@ -65,6 +75,7 @@ export class RentedServer {
       stdin: renderInterfaces(FIRST_ADDRESS),
     });
     await machine.run(USE_RESOLVED);
+    await pointNamesAt(ca, FIRST_ADDRESS);
     return new RentedServer(machine, ca, base.work);
   }
 
@@ -103,7 +114,7 @@ export class RentedServer {
       'nft',
       `table ip ssh { chain output { type nat hook output priority -100; ${redirect}; }; }`,
     ]);
-    await this.ca.changeDns('set-default-ipv4', { ip: address });
+    await pointNamesAt(this.ca, address);
     this.address = address;
     await this.machine.boot();
   }

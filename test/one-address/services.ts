@@ -10,12 +10,11 @@ import { mustRun } from '../../lab/src/index.js';
 import { SWITCH_ADDRESS, visitor } from '../../lab/src/install/machine.js';
 import { listSubjects, sendMail } from '../shared/clients/mail-traffic.js';
 import { SftpClient } from '../shared/clients/sftp-client.js';
-import { DOMAIN, IPV6_ADDRESS, type RentedServer } from './rented-server.js';
+import { DOMAIN, IPV6_ADDRESS, MAIL_HOST, type RentedServer } from './rented-server.js';
 
 export type Check = () => Promise<void>;
 
 const SITE = 'blog';
-const MAIL_HOST = 'mail.hosting.example';
 const MAILBOX = { address: `info@${DOMAIN}`, password: 'a-password-for-the-lab' };
 const SMS_PROVIDER = fileURLToPath(new URL('../scenarios/programs/sms-provider.js', import.meta.url));
 const WAIT = '--wait 1800';
