@@ -46,9 +46,9 @@ async function checkStoreModules({ modules }: Host): Promise<Finding[]> {
   ];
 }
 
-/** The agent stops an nginx that serves only Debian's default page. */
+/** The agent stops an nginx that serves only Debian's default page. Each of its own servers has a unit. */
 const isForeign = ({ unit, isFreshNginx }: PortHolder): boolean =>
-  !isFreshNginx && unit !== 'directorate-agent.service';
+  !isFreshNginx && unit?.startsWith('directorate-') !== true;
 
 async function checkPorts({ sites }: Host): Promise<Finding[]> {
   const holders = (await sites.holders(PORTS.map(({ port }) => port))).filter(isForeign);
