@@ -46670,15 +46670,6 @@ export interface operations {
                     };
                 };
             };
-            201: {
-                headers: {
-                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
-                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
-                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
-                    [name: string]: unknown;
-                };
-                content?: never;
-            };
             /** @description Accepted. Poll the operation for the result. */
             202: {
                 headers: {
@@ -46768,15 +46759,6 @@ export interface operations {
                         hint?: string;
                     };
                 };
-            };
-            201: {
-                headers: {
-                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
-                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
-                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
-                    [name: string]: unknown;
-                };
-                content?: never;
             };
             /** @description Accepted. Poll the operation for the result. */
             202: {

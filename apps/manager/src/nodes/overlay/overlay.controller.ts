@@ -1,4 +1,4 @@
-import { Body, Controller, Get, Post, Query, Res } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Post, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import { ChangeAnswers, type OperationAnswer } from '../../changes/change-answers.js';
@@ -33,6 +33,7 @@ export class OverlayController {
 
   /** Connects all nodes through an encrypted network of their own. Nodes that lack `wireguard-tools` install it. */
   @Post('enable')
+  @HttpCode(202)
   @RequireScope('cluster:write')
   @Creates('cluster-not-set-up')
   @Operates(OverlayView)
@@ -49,6 +50,7 @@ export class OverlayController {
 
   /** Removes the overlay network. This is refused while something depends on one of its addresses. */
   @Post('disable')
+  @HttpCode(202)
   @RequireScope('cluster:write')
   @Creates('cluster-not-set-up')
   @Operates(OverlayView)
