@@ -1,4 +1,5 @@
-import { ADDRESS_FAMILIES, type AddressFamily, canonicalAddress, familyOf, type PortRange } from '#libs/domain';
+import { ADDRESS_FAMILIES, type AddressFamily, canonicalAddress, type PortRange } from '#libs/domain';
+import { inFamily, renderSet } from './nft-sets.js';
 
 export interface AddressPorts extends PortRange {
   readonly address: string;
@@ -58,14 +59,9 @@ const TOGGLE_RULES = [
   'meta nfproto ipv6 @nh,192,128 set @nh,192,128 ^ 0xffffffff000000000000000000000000',
 ];
 
-const setOf = (elements: readonly (string | number)[]): string => `{ ${[...new Set(elements)].join(', ')} }`;
-
 /** Returns no match for an empty list, because nftables refuses an empty set. */
 const matchAny = (field: string, elements: readonly (string | number)[]): string[] =>
-  elements.length === 0 ? [] : [`${field} ${setOf(elements)}`];
-
-const inFamily = (addresses: readonly string[], family: AddressFamily): string[] =>
-  addresses.filter((address) => familyOf(address) === family).map(canonicalAddress);
+  elements.length === 0 ? [] : [`${field} ${renderSet(elements)}`];
 
 function matchAddresses({ ports }: GuardedServices, family: AddressFamily, field: 'saddr' | 'daddr'): string[] {
   const addresses = ports.map(({ address }) => address);
@@ -88,7 +84,7 @@ function matchPorts({ ports }: GuardedServices, family: AddressFamily): string[]
   }
   const addressesByMatch = new Map<string, string[]>();
   for (const { address, protocol, ranges } of endpoints.values()) {
-    const match = `${protocol} dport ${setOf(ranges.sort())}`;
+    const match = `${protocol} dport ${renderSet(ranges.sort())}`;
     addressesByMatch.set(match, [...(addressesByMatch.get(match) ?? []), address]);
   }
   return [...addressesByMatch].flatMap(([match, addresses]) =>

@@ -4,7 +4,8 @@
  * The director sends them out. See ADR 0054.
  */
 import type { OverlayPeer, OverlaySection } from '#libs/contracts';
-import { type AddressFamily, familyOf } from '#libs/domain';
+import { ADDRESS_FAMILIES, type AddressFamily } from '#libs/domain';
+import { inFamily, renderSet } from '../nft-sets.js';
 import { OVERLAY_DEVICE, OVERLAY_MTU, overlayMacOf, overlayPrefixOf, returnMarkOf } from './addressing.js';
 import type { Exit } from './exits.js';
 
@@ -13,7 +14,6 @@ const NETDEV = 'netdev directorate_overlay';
 export const OVERLAY_TABLES = [INET, NETDEV];
 
 const FIELDS = { ipv4: 'ip', ipv6: 'ip6' } as const;
-const FAMILIES = ['ipv4', 'ipv6'] as const;
 const TCP_IP_HEADER_BYTES = { ipv4: 40, ipv6: 60 } as const;
 const INTERNAL_DEVICES = `{ "lo", "${OVERLAY_DEVICE}" }`;
 
@@ -30,10 +30,6 @@ export interface ReturnPaths extends Pick<OverlaySection, 'networks' | 'peers'> 
 const removeTable = (table: string): string[] => [`add table ${table}`, `delete table ${table}`];
 export const REMOVE_OVERLAY_TABLES = OVERLAY_TABLES.flatMap(removeTable);
 
-const ofFamily = (addresses: readonly string[], family: AddressFamily): string[] =>
-  [...new Set(addresses.filter((address) => familyOf(address) === family))].sort();
-const renderSet = (elements: readonly string[]): string => `{ ${elements.join(', ')} }`;
-
 const renderChain = (table: string, name: string, rules: readonly string[], hook?: string): string[] => [
   `add chain ${table} ${name}${hook === undefined ? '' : ` { type ${hook}; policy accept; }`}`,
   ...rules.map((rule) => `add rule ${table} ${name} ${rule}`),
@@ -48,7 +44,7 @@ const limitSegments = (family: AddressFamily): string =>
 
 function learnDirectors(directors: readonly OverlayPeer[], network: string, family: AddressFamily): string[] {
   const field = FIELDS[family];
-  const checkers = ofFamily(
+  const checkers = inFamily(
     directors.flatMap(({ endpoints }) => endpoints),
     family,
   );
@@ -77,14 +73,14 @@ function markReplies(directors: readonly OverlayPeer[], network: string, family:
     // The router check asks whether this node itself may use the address.
     `${family === 'ipv4' ? 'icmp' : 'icmpv6'} type echo-request return`,
     ...directors.flatMap((director) =>
-      ofFamily(director.endpoints, family).map((address) => `${field} daddr ${address} ${returnTo(director)}`),
+      inFamily(director.endpoints, family).map((address) => `${field} daddr ${address} ${returnTo(director)}`),
     ),
     ...directors.map((director) => `${field} saddr @${learnedSetOf(director, family)} ${returnTo(director)}`),
   ];
 }
 
 function renderServerRules({ networks, peers, served }: ReturnPaths, family: AddressFamily): string[] {
-  const virtualIps = ofFamily(served, family);
+  const virtualIps = inFamily(served, family);
   if (virtualIps.length === 0) return [];
   const [field, network] = [FIELDS[family], overlayPrefixOf(networks, family)];
   const directors = peers.filter(({ isDirector }) => isDirector);
@@ -106,7 +102,7 @@ function renderDirectorRules(
   { networks, directed, ownAddresses, exits }: ReturnPaths,
   family: AddressFamily,
 ): string[] {
-  const virtualIps = ofFamily(directed, family);
+  const virtualIps = inFamily(directed, family);
   if (virtualIps.length === 0) return [];
   const field = FIELDS[family];
   const sendOut = ({ destination, gateway, device }: Exit): string =>
@@ -114,7 +110,7 @@ function renderDirectorRules(
   return [
     ...renderChain(NETDEV, `replies_${family}`, [
       `${field} daddr ${overlayPrefixOf(networks, family)} return`,
-      `${field} daddr ${renderSet(ofFamily([...ownAddresses, ...virtualIps], family))} return`,
+      `${field} daddr ${renderSet(inFamily([...ownAddresses, ...virtualIps], family))} return`,
       ...exits.filter((exit) => exit.family === family).map(sendOut),
     ]),
     `add rule ${NETDEV} ingress meta pkttype host ${field} saddr ${renderSet(virtualIps)} jump replies_${family}`,
@@ -124,7 +120,7 @@ function renderDirectorRules(
 /** Returns one transaction for nft(8). It replaces all rules, but keeps what the node has learned about directors. */
 export function renderOverlayRules(paths: ReturnPaths): string[] {
   const dropOutside = (address: 'saddr' | 'daddr', device: 'iifname' | 'oifname'): string[] =>
-    FAMILIES.map(
+    ADDRESS_FAMILIES.map(
       (family) =>
         `${FIELDS[family]} ${address} ${overlayPrefixOf(paths.networks, family)} ${device} != ${INTERNAL_DEVICES} drop`,
     );
@@ -134,10 +130,10 @@ export function renderOverlayRules(paths: ReturnPaths): string[] {
     // A neighbour must not pose as a node, and nothing may take the default route in plain text if the device is gone.
     ...renderChain(INET, 'prerouting', dropOutside('saddr', 'iifname'), 'filter hook prerouting priority -300'),
     ...renderChain(INET, 'output', dropOutside('daddr', 'oifname'), 'route hook output priority -140'),
-    ...FAMILIES.flatMap((family) => renderServerRules(paths, family)),
+    ...ADDRESS_FAMILIES.flatMap((family) => renderServerRules(paths, family)),
     ...removeTable(NETDEV),
     `add table ${NETDEV}`,
     ...renderChain(NETDEV, 'ingress', [], `filter hook ingress device "${OVERLAY_DEVICE}" priority 0`),
-    ...FAMILIES.flatMap((family) => renderDirectorRules(paths, family)),
+    ...ADDRESS_FAMILIES.flatMap((family) => renderDirectorRules(paths, family)),
   ];
 }

@@ -1,5 +1,6 @@
 import { type FirewallSection, MEMBERS, PORTLESS_PROTOCOLS, type TrafficRule } from '#libs/contracts';
 import { familyOf, groupBy } from '#libs/domain';
+import { renderSet } from '#libs/net';
 
 export const TABLE = 'inet directorate_firewall';
 export const REMOVE_TABLE = `add table ${TABLE}\ndelete table ${TABLE}\n`;
@@ -12,7 +13,6 @@ const NUMBERS = { tcp: 6, udp: 17, sctp: 132, ...PORTLESS_PROTOCOLS };
 const INCOMING = { remote: 'saddr', local: 'daddr', port: 'dport', device: 'iifname' };
 const OUTGOING = { remote: 'daddr', local: 'saddr', port: 'sport', device: 'oifname' };
 
-const renderSet = (items: readonly (string | number)[]): string => `{ ${[...new Set(items)].join(', ')} }`;
 const renderPorts = (rules: readonly TrafficRule[]): string =>
   renderSet(rules.flatMap(({ ports }) => ports.map(({ from, to }) => (from === to ? from : `${from}-${to}`))));
 const renderChain = (name: string, lines: readonly string[]): string =>
