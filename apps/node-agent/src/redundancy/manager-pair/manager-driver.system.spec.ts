@@ -417,7 +417,7 @@ describe.runIf(process.getuid?.() === 0)('a manager pair on two PostgreSQL serve
   });
 
   describe('a major upgrade', () => {
-    /** A host may have only one version. A copy within it takes the same steps, and has another system identifier too. */
+    /** The test host may have only one PostgreSQL, so the data is copied within that version, by the same steps. */
     function upgrade(): Promise<unknown> {
       vi.spyOn(b.machine.upgrade, 'plan').mockResolvedValueOnce({ from: 0, to: 1 });
       return b.driver.upgradeDatabase();
