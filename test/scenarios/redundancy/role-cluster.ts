@@ -36,6 +36,7 @@ function machinesOf(members: readonly ScenarioMember[]): MachineSpec[] {
     name: one.name,
     placement: 'host',
     addresses: [`${one.ipv4}/24`, `${one.ipv6}/64`, ...(one === MANAGER ? [`${MANAGER.quorumIp}/24`] : [])],
+    ...('defaultRouteVia' in one && { defaultRouteVia: one.defaultRouteVia }),
     extraNics: one === CLIENT ? [] : [{ segment: 'heartbeat', addresses: [`${heartbeatAddress(one)}/24`] }],
   }));
 }

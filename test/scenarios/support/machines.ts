@@ -9,6 +9,7 @@ export interface ScenarioMember {
   readonly ipv6: string;
   readonly roles: readonly MachineRole[];
   readonly placement: MachineSpec['placement'];
+  readonly defaultRouteVia?: string;
   /** Additional environment variables for its agent. */
   readonly settings?: Readonly<Record<string, string>>;
   /** Replaces the agent's bundle. */

@@ -13,6 +13,8 @@ import { CLIENT, member, type ScenarioMember } from '../../support/machines.js';
 const director = (name: string, host: number): ScenarioMember => ({
   ...member(name, host, 'director', 'host'),
   roles: ['director', 'standby'],
+  // Without a router to answer it, a director that has lost its partner would believe that it is cut off.
+  defaultRouteVia: CLIENT.ipv4,
   program: 'dist/test/manual/agent.js',
 });
 export const FIRST = director('first', 31);
