@@ -1,4 +1,4 @@
-import { eventually, expectEqual } from '../../../lab/src/checks/expect.js';
+import { eventually, expect, expectEqual } from '../../../lab/src/checks/expect.js';
 import type { Grounds } from '../../../lab/src/install/grounds.js';
 import { listSubjects } from '../../shared/clients/mail-traffic.js';
 import type { HetznerModel } from '../../shared/servers/hetzner/hetzner-model.js';
@@ -115,6 +115,8 @@ function listSteps(pair: VisitedPair, provider: HetznerModel): Steps {
     "Check that both servers see the visitor's address": checkVisitorAddresses,
     'Send mail to the old address': () => checkMail(OWN_ADDRESS),
     'Turn the firewall on': async (cluster) => {
+      const check = await cluster.cli('firewall check');
+      expect(!check.includes('rpc'), `The firewall warns of programs that came with the cluster: ${check}`);
       await cluster.cli('firewall enable --accept-warnings --wait');
       await cluster.cli('firewall confirm');
     },

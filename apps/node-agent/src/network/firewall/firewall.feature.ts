@@ -12,6 +12,7 @@ import { FirewallPart } from './firewall.part.js';
 import { listMissingCommands, readForeignFirewalls } from './foreign/missing-rules.js';
 import { readHostNetwork } from './foreign/host-network.js';
 import { readListeners } from './listeners.js';
+import { withoutUnusedNfsHelpers } from './nfs-helpers.js';
 import { SshPorts } from './ssh-ports.js';
 
 /** Well below the time for which a knock lets a node in. */
@@ -72,7 +73,7 @@ async function examine(
 ): Promise<FirewallExamination> {
   const sshPorts = await new SshPorts(commands).read();
   const listeners = [
-    ...(await readListeners(commands, { withPrograms: true })),
+    ...(await withoutUnusedNfsHelpers(await readListeners(commands, { withPrograms: true }))),
     ...foreignServices.map((service) => ({ ...service, programs: ['IPVS'], isOfRoot: true })),
   ];
   const network = await readHostNetwork(commands);

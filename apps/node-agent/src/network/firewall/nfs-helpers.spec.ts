@@ -1,0 +1,25 @@
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import type { Listener } from './listeners.js';
+import { withoutUnusedNfsHelpers } from './nfs-helpers.js';
+
+const LISTENERS: Listener[] = [
+  { protocol: 'tcp', address: '*', port: 111, programs: ['rpcbind', 'systemd'], isOfRoot: true },
+  { protocol: 'udp', address: '*', port: 161, programs: ['snmpd'], isOfRoot: true },
+];
+
+it.each([
+  ['only mounts NFS 4', null, 'nfs4', [161]],
+  ['serves NFS 4', '-3 +4 -4.0 +4.1 +4.2\n', 'nfs4', [161]],
+  ['serves NFS 3', '+3 +4 +4.1 +4.2\n', 'nfs4', [111, 161]],
+  ['mounts NFS 3', null, 'nfs', [111, 161]],
+])('lists the listeners that matter on a node that %s', async (_, versions, mountType, ports) => {
+  const proc = await mkdtemp(join(tmpdir(), 'proc-'));
+  onTestFinished(() => rm(proc, { recursive: true }));
+  for (const directory of ['self', 'fs/nfsd']) await mkdir(join(proc, directory), { recursive: true });
+  await writeFile(join(proc, 'self/mountinfo'), `40 25 0:45 / /mnt rw shared:1 - ${mountType} 192.0.2.1:/data rw\n`);
+  if (versions !== null) await writeFile(join(proc, 'fs/nfsd/versions'), versions);
+  expect((await withoutUnusedNfsHelpers(LISTENERS, proc)).map(({ port }) => port)).toEqual(ports);
+});
