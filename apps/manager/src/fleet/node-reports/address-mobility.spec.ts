@@ -44,6 +44,16 @@ describe(describeMoveFault.name, () => {
     expect(judge('10.9.0.200', { overlay: { ipv4: '10.9.0.0', ipv6: 'fd09::' } })).toBeNull();
   });
 
+  it('does not trust an overlay that loses large packets between the candidates', () => {
+    const overlay = { ipv4: '10.9.0.0', ipv6: 'fd09::' };
+    const narrowTo = (nodeId: string): RouterReport => ({
+      overlay: { publicKey: '', fault: null, links: [{ nodeId, name: `node-${nodeId}`, state: 'small-packets-only' }] },
+    });
+    expect(judge('10.9.0.200', { overlay, reports: [narrowTo('1')] })).toContain('Large packets from node-0 to node-1');
+    expect(judge('10.9.0.200', { overlay, reports: [narrowTo('2')] })).toBeNull();
+    expect(judge(NEAR, { overlay, reports: [narrowTo('1')] })).toBeNull();
+  });
+
   it('needs a passed check on two nodes for an address outside of it', () => {
     expect(judge(FAR, { reports: [checked(FAR, true)] })).toContain('in no network of node-0');
     expect(judge(FAR, { reports: [checked(FAR, true), checked(FAR, true)] })).toBeNull();

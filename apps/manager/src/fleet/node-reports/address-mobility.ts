@@ -52,6 +52,7 @@ export function describeMoveFault(
 ): string | null {
   return (
     describeProviderFault(moving, context, evidence) ??
+    describeOverlayFault(moving, context, evidence) ??
     describeFailedCheck(moving, context, evidence) ??
     describeMissingProof(moving, context, evidence)
   );
@@ -72,6 +73,23 @@ function describeProviderFault(
       if (fault !== null)
         return `${node.name} cannot have ${address} routed to it. ${fault} See "directorate address-providers list".`;
     }
+  }
+  return null;
+}
+
+/** Heartbeats pass a link that loses only large packets, so the candidates themselves notice nothing. */
+function describeOverlayFault(
+  { addresses, candidates }: MovingAddresses,
+  { overlay }: MobilityContext,
+  { reportOf }: Evidence,
+): string | null {
+  if (!addresses.some(({ address }) => isInOverlay(address, overlay))) return null;
+  for (const node of candidates) {
+    const narrow = reportOf(node.id)?.overlay?.links.find(
+      ({ nodeId, state }) => state === 'small-packets-only' && candidates.some(({ id }) => id === nodeId),
+    );
+    if (narrow !== undefined)
+      return `Large packets from ${node.name} to ${narrow.name} are lost in the overlay network. See "directorate overlay show".`;
   }
   return null;
 }

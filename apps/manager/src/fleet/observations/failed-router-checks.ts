@@ -1,7 +1,7 @@
 import type { MachineReport, RouterCheckResult } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
 
-export type RouterReport = Pick<MachineReport, 'routerCheck' | 'routing' | 'failover'>;
+export type RouterReport = Pick<MachineReport, 'routerCheck' | 'routing' | 'failover' | 'overlay'>;
 
 /** Lists a node's failed router checks, except for addresses that their provider is still moving. */
 export function listFailedChecks({ routerCheck, failover, routing = [] }: RouterReport = {}): Pick<
