@@ -1,5 +1,5 @@
 import type { Schemas } from '#libs/api-client';
-import { eventually, expect, PATIENCE_MS } from '../../../../lab/src/checks/expect.js';
+import { eventually, PATIENCE_MS, waitUnless } from '../../../../lab/src/checks/expect.js';
 import type { LabMachine } from '../../../../lab/src/index.js';
 import { mustRun } from '../../../../lab/src/programs/runner.js';
 import type { ScenarioCluster } from '../../support/cluster.js';
@@ -19,7 +19,7 @@ export async function untilAllNodes(cluster: ScenarioCluster, wanted: Schemas['F
     PATIENCE_MS,
     async () => {
       const { nodes } = await cluster.api.get<Schemas['FirewallStatusView']>('/firewall-status');
-      for (const { name, state, reason } of nodes) expect(state === wanted, `${name} is ${state}: ${reason}`);
+      for (const { name, state, reason } of nodes) waitUnless(state === wanted, `${name} is ${state}: ${reason}`);
       return true;
     },
     1000,
