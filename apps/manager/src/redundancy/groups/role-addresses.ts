@@ -11,7 +11,7 @@ export interface AddressOwner {
 }
 
 export const listAddressOwners = (
-  roles: readonly RoleDefinition[],
+  roles: readonly AddressOwner[],
   { machines, virtualIps, quorumIp }: SectionContext,
   managerAddresses: readonly NetworkAddress[],
 ): AddressOwner[] => [
@@ -36,7 +36,13 @@ export function describeAddressFault(
   const owner = owners.find(({ addresses }) => addresses.some((one) => one.address === address));
   if (owner !== undefined) return `is an address of ${owner.name} already`;
   const routed = findRoutedNetwork(address, nodes[0] ?? {});
-  if (routed === undefined) return describeReservedAddress({ address, prefixLength }, networks);
+  return routed === undefined
+    ? describeReservedAddress({ address, prefixLength }, networks)
+    : describeRival(routed, owners);
+}
+
+/** Says who else has an address in a routed network, or returns null. */
+export function describeRival(routed: NetworkAddress, owners: readonly AddressOwner[]): string | null {
   const rival = owners.find(({ addresses }) => addresses.some((one) => networkOf(one.address, [routed]) !== undefined));
   return rival === undefined
     ? null

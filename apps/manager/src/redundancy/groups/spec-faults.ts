@@ -1,10 +1,12 @@
 import type { FieldFault } from '#libs/errors';
 import type { NetworkAddress, SectionContext } from '../../fleet/machine-documents/cluster-view.js';
+import { findRoutedNetwork } from '../../fleet/machine-documents/routed-addresses.js';
 import { describeReservedAddress } from '../../load-balancing/addresses/network-places.js';
 import { dataFaults } from './group-data.js';
 import { type Group, type GroupSpec, type Identity, nodesOf, substitutesOf } from './group.js';
 import { checkFaults } from './identity-checks.js';
-import { networkOf, withPrefix } from './networks.js';
+import { prefixLengthFor, withPrefix } from './networks.js';
+import { describeRival, listAddressOwners } from './role-addresses.js';
 
 export interface Surroundings extends SectionContext {
   readonly managerAddresses: readonly NetworkAddress[];
@@ -70,6 +72,11 @@ function nodeRefusal(id: string, place: number, group: GroupSpec, { machines, ot
     : { message: `names ${name}, whose agent is too old`, hint: `Update directorate-agent on ${name}.` };
 }
 
+const listIdentities = (group: GroupSpec, { others }: Surroundings): Identity[] => [
+  ...others.flatMap(({ spec }) => spec.identities),
+  ...group.identities,
+];
+
 function useOf(alias: NetworkAddress, group: GroupSpec, around: Surroundings): Refusal {
   const isSame = ({ address }: NetworkAddress): boolean => address === alias.address;
   if (around.quorumIp?.address === alias.address) return { message: 'is the quorum IP of the cluster' };
@@ -80,30 +87,27 @@ function useOf(alias: NetworkAddress, group: GroupSpec, around: Surroundings): R
       message: `is an address of the node ${machine.name}`,
       hint: 'Choose a free address. To keep the address of the regular node, also give that node a new address.',
     };
-  const all = [...around.others.flatMap(({ spec }) => spec.identities), ...group.identities];
-  const owner = all.find(({ addresses }) => addresses.some(isSame));
+  const owner = listIdentities(group, around).find(({ addresses }) => addresses.some(isSame));
   if (owner !== undefined && owner.addresses.find(isSame) !== alias)
     return { message: `is an alias of ${owner.name} already` };
   return around.managerAddresses.some(isSame) ? { message: 'is an address of the manager' } : null;
 }
 
-function networkRefusal(
-  alias: NetworkAddress,
-  identity: Identity,
-  group: GroupSpec,
-  { machines }: Surroundings,
-): Refusal {
+function networkRefusal(alias: NetworkAddress, identity: Identity, group: GroupSpec, around: Surroundings): Refusal {
   const ids = [identity.nodeId, ...substitutesOf(group, identity)];
-  const candidates = ids.flatMap((id) => machines.filter((machine) => machine.id === id));
-  const outside = candidates.find(({ addresses }) => networkOf(alias.address, addresses) === undefined);
+  const candidates = ids.flatMap((id) => around.machines.filter((machine) => machine.id === id));
+  const outside = candidates.find((node) => prefixLengthFor(alias.address, node) === undefined);
   if (outside !== undefined)
     return {
       message: `is in no network of ${outside.name} (${outside.addresses.map(withPrefix).join(', ')})`,
-      hint: 'An address can only move within its network.',
+      hint: 'An address can only move within its network, unless an address provider routes it.',
     };
-  const message = describeReservedAddress(
-    alias,
-    candidates.flatMap(({ addresses }) => addresses),
-  );
+  const routed = findRoutedNetwork(alias.address, candidates[0] ?? {});
+  const networks = candidates.flatMap(({ addresses }) => addresses);
+  const others = listIdentities(group, around).filter((one) => one !== identity);
+  const message =
+    routed === undefined
+      ? describeReservedAddress(alias, networks)
+      : describeRival(routed, listAddressOwners(others, around, around.managerAddresses));
   return message === null ? null : { message };
 }
