@@ -8,6 +8,7 @@ import {
   withPairDatabase,
 } from '#libs/config';
 import { DomainError, messageOf } from '#libs/errors';
+import { trimMemoryRegularly } from '#libs/memory';
 import { tuneHeap } from './heap-settings.js';
 import { VERSION } from './platform/documentation/version.js';
 
@@ -37,6 +38,7 @@ async function main(verb: string | undefined, args: readonly string[]): Promise<
   switch (verb) {
     case 'serve': {
       tuneHeap();
+      trimMemoryRegularly();
       const { awaitTurn } = await import('./pair-turn.js');
       const config = await awaitTurn(readManagerConfig(processEnvironment()), () => import('./serve.js'));
       const { withConnectionRetries } = await import('./platform/database/slow-start.js');

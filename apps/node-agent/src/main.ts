@@ -4,6 +4,7 @@ import { processEnvironment, readAgentConfig } from '#libs/config';
 import { messageOf } from '#libs/errors';
 import { createLinuxHost, isUnitRestarting } from '#libs/host';
 import { findingText } from '#libs/installation';
+import { trimMemoryRegularly } from '#libs/memory';
 import { keptAt } from '#libs/storage';
 import { requestToJoin } from './cli/ask.js';
 import { examineNode } from './cli/doctor/doctor.js';
@@ -163,6 +164,7 @@ async function main(args: readonly string[]): Promise<number> {
     process.on('SIGUSR2', resolve);
   });
   await agent.start();
+  trimMemoryRegularly();
   const signal = await stopped;
   const isRestart = signal === 'SIGUSR2' || (await isUnitRestarting('directorate-agent.service', host));
   log.info('stopping', { signal, isRestart });

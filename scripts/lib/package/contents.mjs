@@ -17,10 +17,11 @@ const nodeFor = (processor) => {
   return { name, version: NODE.version, integrity: NODE.integrity[name] };
 };
 
+const koffiModules = (processor) => ['koffi', `@koromix/koffi-linux-${processor}`];
 /** The architecture-specific native modules that each program needs beside its bundle. */
 const MODULES = {
-  agent: (processor) => ['koffi', `@koromix/koffi-linux-${processor}`],
-  manager: (processor) => ['@node-rs/argon2', `@node-rs/argon2-linux-${processor}-gnu`],
+  agent: koffiModules,
+  manager: (processor) => ['@node-rs/argon2', `@node-rs/argon2-linux-${processor}-gnu`, ...koffiModules(processor)],
 };
 
 /** Downloads everything that this host's packages contain, so that building them needs no network. */

@@ -1,0 +1,1 @@
+export { trimMemoryRegularly } from './trim-memory.js';
