@@ -14,7 +14,13 @@ const SECOND: ScenarioMember = { ...NODE_A, roles: ['director', 'app-server'] };
 const common = { port: RESPONDER_PORT, servers: [{ member: NODE_C }] };
 const DIRECT: ServiceInput = { ...common, name: 'direct', method: 'direct-routing', address: virtualIp('ipv4', 1) };
 const OTHERS: readonly ServiceInput[] = [
-  { ...DIRECT, name: 'udp', protocol: 'udp', address: virtualIp('ipv6', 1), health: { checks: [{ kind: 'tcp' }] } },
+  {
+    ...DIRECT,
+    name: 'udp',
+    protocol: 'udp',
+    address: virtualIp('ipv6', 1),
+    health: { checks: [{ kind: 'tcp', port: RESPONDER_PORT }] },
+  },
   { ...common, name: 'tunnel', method: 'tunneling', address: virtualIp('ipv4', 2), servers: [{ member: SECOND }] },
   { ...common, name: 'nat', method: 'masquerading', address: virtualIp('ipv4', 3) },
 ];
