@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import { type ArbiterSection, isOlderEtcd, type Voter } from '#libs/contracts';
-import { canonicalAddress } from '#libs/domain';
 import { electionSecondsFor } from '#libs/redundancy';
 import type { EntityManager } from 'typeorm';
 import type { MachineSections, SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
@@ -16,9 +15,7 @@ import { chooseVoters } from './choose-voters.js';
 import { clusterVersionIn } from './cluster-version.js';
 import { chooseEpochOffset, mayReplaceArbiter } from './lost-arbiter.js';
 import { areEnough, partnershipsOf } from './partnerships.js';
-
-/** The maximum number of addresses per voter that a node's configuration document may contain. */
-const MAX_PATHS = 16;
+import { listVoterPaths } from './voter-paths.js';
 
 /**
  * Builds the `arbiter` section of the configuration documents of voters and candidates. The section exists only while
@@ -139,7 +136,7 @@ export class ArbiterSections {
     return chooseVoters(presentIds, eligible).map(({ machine }) => ({
       machineId: machine.id,
       name: machine.name,
-      addresses: pathsTo(machine, roles, context),
+      addresses: listVoterPaths(machine, roles, context),
     }));
   }
 }
@@ -149,23 +146,3 @@ const machinesOf = (voters: readonly Voter[], { machines }: SectionContext): Vie
 
 const isCandidateOf = (roles: readonly RoleDefinition[], id: string): boolean =>
   roles.some(({ candidates }) => candidates.some(({ machineId }) => machineId === id));
-
-/**
- * Returns the addresses at which other nodes can reach this node. Addresses that move between nodes are left out, and
- * so are addresses that other nodes also have, such as that of a container bridge.
- */
-function pathsTo(
-  machine: ViewedMachine,
-  roles: readonly RoleDefinition[],
-  { machines, virtualIps, quorumIp }: SectionContext,
-): string[] {
-  const elsewhere = [...roles, ...machines.filter((other) => other !== machine)].flatMap(({ addresses }) => addresses);
-  const shared = new Set(
-    [...elsewhere, ...virtualIps, ...(quorumIp === null ? [] : [quorumIp])].map(({ address }) =>
-      canonicalAddress(address),
-    ),
-  );
-  const all = [...new Set(machine.addresses.map(({ address }) => canonicalAddress(address)))];
-  const own = all.filter((address) => !shared.has(address) && !address.startsWith('fe80:'));
-  return (own.length === 0 ? all : own).slice(0, MAX_PATHS);
-}
