@@ -1,12 +1,12 @@
 import type { EntityManager } from 'typeorm';
 import type { DatabaseServer, DatabaseSocket, DocumentSections, ServedSite } from '#libs/contracts';
-import { isInNetwork } from '#libs/domain';
 import type { SectionContext, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { listMovingAddresses } from '../../sites/documents/moving-addresses.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { readRecentPurges } from '../model/claims.js';
 import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
+import { chooseServerAddress, findAddress } from './server-address.js';
 import type { SiteAccounts } from './site-accounts.js';
 
 type Accounts = Pick<DatabaseServer, 'databases' | 'users' | 'purgedIds'>;
@@ -89,20 +89,12 @@ function describeServer(
 function describeSocket(
   { id, spec }: DatabaseServiceEntity,
   client: ViewedMachine,
-  { machines, quorumIp }: SectionContext,
+  context: SectionContext,
 ): DatabaseSocket[] {
   const fixed = spec.external?.host ?? spec.address;
-  // The network of the quorum IP is the private one, if the cluster has two.
-  const near = [...(quorumIp === null ? [] : [quorumIp]), ...client.addresses].map(({ address }) => address);
   const hosts =
-    fixed === null ? machines.flatMap((one) => (one.id === spec.nodeId ? findAddress(one, near) : [])) : [fixed];
+    fixed === null
+      ? context.machines.flatMap((one) => (one.id === spec.nodeId ? chooseServerAddress(one, client, context) : []))
+      : [fixed];
   return hosts.map((host) => ({ serviceId: id, host, port: spec.port }));
-}
-
-/** Returns at most one address of the node, from the network of the earliest possible address in `near`. */
-function findAddress({ addresses }: ViewedMachine, near: readonly string[]): string[] {
-  const inNetworks = near.flatMap((other) =>
-    addresses.filter((one) => isInNetwork(other, one.address, one.prefixLength)),
-  );
-  return [...inNetworks, ...addresses].slice(0, 1).map(({ address }) => address);
 }
