@@ -1,6 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { MaintenanceReadiness } from '../../../apps/manager/src/nodes/maintenance/maintenance-readiness.js';
 import { TestCluster } from '../harness/cluster.js';
 import { newestDocuments } from '../harness/documents.js';
 import { MailNode } from '../harness/mail-node.js';
@@ -124,6 +125,10 @@ it('serves sites, DNS and mail there without a virtual service, a writer role or
   });
   expect([document?.sections?.failover, document?.sections?.writerRoles]).toEqual([undefined, undefined]);
   expect(await cli('redundancy what-if node-1')).toContain('own address, which cannot move');
+  const { consequences } = await cluster.manager.app
+    .get(MaintenanceReadiness, { strict: false })
+    .assess(nodes[0].machine.id);
+  expect(consequences).toContainEqual(expect.objectContaining({ name: OWN, outcome: 'lost' }));
 });
 
 it.each([

@@ -48,7 +48,9 @@ export class MaintenanceReadiness {
   async assessDrain(nodeId: string, mayStay: (loss: ConsequenceView) => boolean): Promise<Readiness> {
     const { servers, direction, heldRoles, forecast } = await this.observe(nodeId);
     const staying = forecast.consequences.filter((one) => one.outcome === 'lost' && mayStay(one));
-    const keepsVirtualIps = direction?.others === 0 || staying.some(({ kind }) => kind === 'virtual-ip');
+    const keepsVirtualIps =
+      direction?.others === 0 ||
+      staying.some(({ kind, name }) => kind === 'virtual-ip' && forecast.nodeAddresses?.includes(name) !== true);
     const leavingRoles = heldRoles.filter((role) => !staying.some(({ name }) => name === role));
     const drained = decideReadiness(servers, keepsVirtualIps ? null : direction, leavingRoles);
     return applyForecast(drained, { ...forecast, consequences: [], hazards: [] });

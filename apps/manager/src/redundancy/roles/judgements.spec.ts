@@ -402,5 +402,18 @@ describe('the planned shutdown of a node', () => {
     expect(forecastVirtualIps(sceneOf({}), view, 'a')).toMatchObject([{ outcome: 'moves', reason: 'b takes over.' }]);
     expect(forecastVirtualIps(sceneOf({ b: DEAD }), view, 'a')).toMatchObject([{ outcome: 'lost' }]);
     expect(forecastVirtualIps(sceneOf({}), view, 'b')).toEqual([]);
+    const faulty = [{ addresses: ['192.0.2.80'], addressFault: 'The token has expired.' }];
+    expect(forecastVirtualIps(sceneOf({}), view, 'a', faulty)).toMatchObject([
+      { outcome: 'lost', reason: 'The token has expired.' },
+    ]);
+  });
+
+  it('loses a role whose clients would not follow it', () => {
+    const scene = sceneOf({});
+    const addressFaults = new Map(scene.section.roles.map(({ id }) => [id, 'The token has expired.']));
+    expect(forecastRoles({ ...scene, addressFaults }, 'a').consequences.at(-1)).toMatchObject({
+      outcome: 'lost',
+      reason: 'The token has expired.',
+    });
   });
 });

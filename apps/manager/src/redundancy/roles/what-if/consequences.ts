@@ -9,7 +9,7 @@ import { reportIn, type RolesSnapshot } from '../status/roles-snapshot.js';
 import { voterViews } from '../status/voter-views.js';
 
 /** A consequence, with the addresses that it affects. */
-interface Addressed extends ConsequenceView {
+export interface Addressed extends ConsequenceView {
   readonly addresses: readonly string[];
 }
 
@@ -39,11 +39,10 @@ export function forRoles(
   });
 }
 
+export type AddressOwner = Pick<SharedVirtualIpsView, 'addresses' | 'addressFault'>;
+
 /** Counts a move as a loss if the clients would not follow it. */
-export function withAddressFaults(
-  consequences: readonly Addressed[],
-  owners: readonly Pick<SharedVirtualIpsView, 'addresses' | 'addressFault'>[],
-): Addressed[] {
+export function withAddressFaults(consequences: readonly Addressed[], owners: readonly AddressOwner[]): Addressed[] {
   const faulty = owners.filter(({ addressFault }) => addressFault !== undefined);
   return consequences.map((one) => {
     const reason = faulty.find(({ addresses }) =>
@@ -106,16 +105,13 @@ export function forVirtualIps(view: ClusterView, groups: readonly SharedVirtualI
   });
 }
 
-export const forNodeAddresses = ({ nodeAddresses = [] }: ClusterView, nodeId: string): Addressed[] =>
-  nodeAddresses
-    .filter((one) => one.nodeId === nodeId)
-    .map(({ address }) => ({
-      kind: 'virtual-ip',
-      name: address,
-      addresses: [address],
-      outcome: 'lost',
-      reason: "It is the node's own address, which cannot move.",
-    }));
+export const forNodeAddress = (address: string, user: { readonly title: string } | null): Addressed => ({
+  kind: 'virtual-ip',
+  name: address,
+  addresses: [address],
+  outcome: user === null ? 'degraded' : 'lost',
+  reason: `It is the node's own address, which cannot move. ${user === null ? 'Clients that still use it get no answer.' : `The ${user.title} uses it.`}`,
+});
 
 /**
  * Predicts the consequence for one virtual service. `fates` holds the predicted outcome for each address of a writer

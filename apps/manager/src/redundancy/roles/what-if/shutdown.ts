@@ -12,7 +12,7 @@ import { continuesWithout, partnerOf } from '../status/partnership-views.js';
 import { type Assumptions, listDelays, roleViews } from '../status/role-views.js';
 import { hasAddress, nodeIn, reportIn, type RolesSnapshot } from '../status/roles-snapshot.js';
 import { describeLoss, voterViews } from '../status/voter-views.js';
-import { forRoles, forVoters } from './consequences.js';
+import { type Addressed, type AddressOwner, forRoles, forVoters, withAddressFaults } from './consequences.js';
 
 const NO_MAJORITY = 'No node may hold this role without a majority.';
 const MANAGER_PAUSES = 'The panel and the API pause for a few seconds.';
@@ -34,15 +34,17 @@ export function forecastRoles(snapshot: RolesSnapshot, nodeId: string): Shutdown
   }));
   const losesMajority = votes.some(({ outcome }) => outcome === 'lost');
   const managerName = roles.find(({ kind }) => kind === 'manager')?.name;
-  const fates = forRoles(snapshot, nodeId, assumed).map(({ kind, name, outcome, reason }): ConsequenceView => {
-    if (losesMajority) return { kind, name, outcome, reason: NO_MAJORITY };
-    return {
-      kind,
-      name,
-      outcome,
-      reason: outcome === 'moves' && name === managerName ? `${reason} ${MANAGER_PAUSES}` : reason,
-    };
-  });
+  const fates = withAddressFaults(forRoles(snapshot, nodeId, assumed), roles).map(
+    ({ kind, name, outcome, reason }): ConsequenceView => {
+      if (losesMajority) return { kind, name, outcome, reason: NO_MAJORITY };
+      return {
+        kind,
+        name,
+        outcome,
+        reason: outcome === 'moves' && name === managerName ? `${reason} ${MANAGER_PAUSES}` : reason,
+      };
+    },
+  );
   const { name } = nodeIn(snapshot, nodeId);
   // If all voters are there and the majority still depends on this one, there is nothing that the admin could wait for.
   const majority =
@@ -113,6 +115,7 @@ export function forecastVirtualIps(
   snapshot: RolesSnapshot,
   view: ActiveDirectorInput<ViewedMachine>,
   nodeId: string,
+  groups: readonly AddressOwner[] = [],
 ): ConsequenceView[] {
   const held = view.virtualIps
     .map(({ address }) => address)
@@ -124,10 +127,20 @@ export function forecastVirtualIps(
       .filter(({ id, isInMaintenance }) => id !== nodeId && !isInMaintenance && reportIn(snapshot, id) !== null)
       .map(({ name }) => name)
       .join(' or ');
-  return [...groupBy(held, successorsOf)].map(([successors, addresses]) => ({
+  const fates = held.map((address): Addressed => {
+    const successors = successorsOf(address);
+    return {
+      kind: 'virtual-ip',
+      name: address,
+      addresses: [address],
+      outcome: successors === '' ? 'lost' : 'moves',
+      reason: successors === '' ? 'No other director is in service.' : `${successors} takes over.`,
+    };
+  });
+  return [...groupBy(withAddressFaults(fates, groups), ({ reason }) => reason)].map(([reason, alike]) => ({
     kind: 'virtual-ip',
-    name: addresses.join(', '),
-    outcome: successors === '' ? 'lost' : 'moves',
-    reason: successors === '' ? 'No other director is in service.' : `${successors} takes over.`,
+    name: alike.map(({ name }) => name).join(', '),
+    outcome: alike.some(({ outcome }) => outcome === 'lost') ? 'lost' : 'moves',
+    reason,
   }));
 }

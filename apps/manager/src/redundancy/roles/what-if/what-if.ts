@@ -6,6 +6,7 @@ import type { ClusterView, ViewedVirtualService } from '../../../fleet/machine-d
 import { ClusterViewReader } from '../../../fleet/machine-documents/cluster-view.reader.js';
 import { ObservationsService } from '../../../fleet/observations/observations.js';
 import type { VirtualServiceStatus } from '../../../fleet/observations/observed-status.js';
+import { findAddressUser } from '../../../load-balancing/addresses/address-users.js';
 import type { SharedVirtualIpsView } from '../../../load-balancing/failover/failover.dto.js';
 import { Failover } from '../../../load-balancing/failover/failover.service.js';
 import { listSingleMailServices } from '../../../mail/model/mail-placement.js';
@@ -18,6 +19,7 @@ import { RoleStatus } from '../status/role-status.js';
 import { roleViews } from '../status/role-views.js';
 import { nodeIn, type RolesSnapshot } from '../status/roles-snapshot.js';
 import {
+  type Addressed,
   forManager,
   forRoles,
   forService,
@@ -25,7 +27,7 @@ import {
   forStore,
   forVirtualIps,
   forVoters,
-  forNodeAddresses,
+  forNodeAddress,
   withAddressFaults,
 } from './consequences.js';
 import { forecastRoles, forecastVirtualIps } from './shutdown.js';
@@ -40,6 +42,19 @@ interface Situation {
 
 const worstFirst = (a: ConsequenceView, b: ConsequenceView): number =>
   OUTCOMES.indexOf(a.outcome) - OUTCOMES.indexOf(b.outcome);
+
+async function judgeNodeAddresses(
+  tx: EntityManager,
+  { nodeAddresses = [] }: Pick<ClusterView, 'nodeAddresses'>,
+  nodeId: string,
+): Promise<Addressed[]> {
+  const consequences: Addressed[] = [];
+  for (const { address } of nodeAddresses.filter((one) => one.nodeId === nodeId))
+    consequences.push(forNodeAddress(address, await findAddressUser(tx, address)));
+  return consequences;
+}
+
+const withoutAddresses = ({ addresses: _addresses, ...consequence }: Addressed): ConsequenceView => consequence;
 
 /** Predicts the effects of a node's failure from the live configuration and the latest reports. */
 @Injectable()
@@ -73,14 +88,25 @@ export class WhatIf {
     const context = await this.views.context(tx);
     const isDirector = context.machines.some(({ id, roles }) => id === nodeId && roles.includes('director'));
     const forecast = forecastRoles(snapshot, nodeId);
+    const own = await judgeNodeAddresses(tx, context, nodeId);
     const consequences = [
       ...forManager(snapshot, context, nodeId),
       ...forecast.consequences,
-      ...(isDirector ? forecastVirtualIps(snapshot, await this.views.read(tx), nodeId) : []),
+      ...(isDirector ? await this.forecastDirector(tx, snapshot, nodeId) : []),
+      ...own.map(withoutAddresses),
       ...(await storesKeptBy(tx, nodeId)).filter(({ sites }) => sites > 0).map(forStore),
       ...(await listSingleMailServices(tx, nodeId)).map(forSingleMail),
     ];
-    return { ...forecast, consequences: consequences.sort(worstFirst) };
+    return { ...forecast, consequences: consequences.sort(worstFirst), nodeAddresses: own.map(({ name }) => name) };
+  }
+
+  private async forecastDirector(
+    tx: EntityManager,
+    snapshot: RolesSnapshot,
+    nodeId: string,
+  ): Promise<ConsequenceView[]> {
+    const view = await this.views.read(tx);
+    return forecastVirtualIps(snapshot, view, nodeId, (await this.failover.describe(tx, view)).groups);
   }
 
   private async readSituation(): Promise<Situation> {
@@ -98,8 +124,9 @@ export class WhatIf {
   }
 
   private async predictFailure({ snapshot, view, groups, services }: Situation, nodeId: string): Promise<WhatIfView> {
+    const own = await judgeNodeAddresses(this.transactor.reader, view, nodeId);
     const addressed = withAddressFaults(
-      [...forRoles(snapshot, nodeId), ...forVirtualIps(view, groups, nodeId), ...forNodeAddresses(view, nodeId)],
+      [...forRoles(snapshot, nodeId), ...forVirtualIps(view, groups, nodeId), ...own],
       [...roleViews(snapshot), ...groups],
     );
     const fates = new Map(
@@ -112,7 +139,7 @@ export class WhatIf {
     const consequences = [
       ...forManager(snapshot, view, nodeId),
       ...forVoters(snapshot, nodeId),
-      ...addressed.map(({ addresses: _addresses, ...consequence }) => consequence),
+      ...addressed.map(withoutAddresses),
       ...affected.flatMap(({ service, status }) => forService(service, status, fates, nodeId)),
       ...(await storesKeptBy(this.transactor.reader, nodeId)).map(forStore),
       ...(await listSingleMailServices(this.transactor.reader, nodeId)).map(forSingleMail),
