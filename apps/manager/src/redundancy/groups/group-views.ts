@@ -1,8 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import { IDENTITY_CHECKS_VERSION, type IdentityHealth, SYNC_MINUTES } from '#libs/contracts';
+import { IDENTITY_CHECKS_VERSION, type IdentityHealth, type MachineState, SYNC_MINUTES } from '#libs/contracts';
 import type { FieldFault } from '#libs/errors';
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
+import { MachineStateRepository } from '../../fleet/machine-documents/machine-state.repository.js';
 import { isFresh } from '../../fleet/observations/freshness.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
 import { Clock } from '../../platform/config/clock.js';
@@ -23,6 +24,7 @@ export class GroupViews {
   constructor(
     private readonly transactor: Transactor,
     private readonly cluster: ClusterViewReader,
+    private readonly states: MachineStateRepository,
     private readonly observations: ObservationStore,
     private readonly clock: Clock,
   ) {}
@@ -43,10 +45,11 @@ export class GroupViews {
   }
 
   private async members(): Promise<SeenNode[]> {
-    return this.seen(await this.cluster.context(this.transactor.reader));
+    const { reader } = this.transactor;
+    return this.seen(await this.cluster.context(reader), await this.states.newest(reader));
   }
 
-  private seen({ machines }: SectionContext): SeenNode[] {
+  private seen({ machines }: SectionContext, documents?: ReadonlyMap<string, MachineState>): SeenNode[] {
     return machines.map(({ id, name, addresses, routedNetworks = [], messages }) => {
       const seen = this.observations.getLatest(id);
       const isTooOldForChecks = messages < IDENTITY_CHECKS_VERSION;
@@ -56,6 +59,7 @@ export class GroupViews {
         addresses,
         routedNetworks,
         isTooOldForChecks,
+        firewallRules: documents?.get(id)?.sections?.firewall?.rules,
         report: isFresh(seen, this.clock.now()) ? seen.report : null,
       };
     });

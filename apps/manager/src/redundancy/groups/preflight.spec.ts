@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { MachineResources } from '#libs/contracts';
+import { identityHealth, type MachineResources } from '#libs/contracts';
 import { DEFAULT_SPEC, type GroupSpec, type Identity } from './group.js';
 import { preflight, type SeenNode } from './preflight.js';
 
@@ -35,6 +35,19 @@ const said = (spec: GroupSpec, other: SeenNode): string[] =>
 describe(preflight.name, () => {
   it('accepts an identical standby, however much of it preloaded services use', () => {
     expect(said(PAIR, node('b'))).toEqual([]);
+  });
+
+  it("warns if a node's firewall would drop the clients, which the holder's own checks cannot notice", () => {
+    const health = identityHealth.parse({ checks: [{ name: 'smtp', kind: 'tcp', port: 25 }] });
+    const checked = { ...PAIR, identities: [{ ...identity('a'), health }] };
+    const withRule = (kind: 'allow' | 'cluster', port: number): SeenNode => ({
+      ...node('b'),
+      firewallRules: [{ kind, ports: [{ from: port, to: port }] }],
+    });
+    expect(said(checked, withRule('allow', 80))).toEqual(['The firewall of b has no rule for port 25 of a.']);
+    expect(said(checked, withRule('allow', 25))).toEqual([]);
+    expect(said(PAIR, withRule('cluster', 7480))).toEqual(['The firewall of b has no rule for the services of a.']);
+    expect(said(PAIR, withRule('allow', 25))).toEqual([]);
   });
 
   it.each<[string, SeenNode]>([

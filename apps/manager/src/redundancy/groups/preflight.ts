@@ -1,4 +1,4 @@
-import type { MachineReport, MachineResources } from '#libs/contracts';
+import type { MachineReport, MachineResources, TrafficRule } from '#libs/contracts';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { lackOfCopySpace, lackOfDirectories } from './group-data.js';
 import type { GroupCheckView } from './group.dto.js';
@@ -8,6 +8,8 @@ import { prefixLengthFor } from './networks.js';
 export interface SeenNode extends Pick<ViewedMachine, 'id' | 'name' | 'addresses' | 'routedNetworks'> {
   /** True if its agent is from before identities had health checks. */
   readonly isTooOldForChecks?: boolean;
+  /** Undefined while the cluster's firewall is off. */
+  readonly firewallRules?: readonly Pick<TrafficRule, 'kind' | 'ports'>[] | undefined;
   /** Null if the node is not reporting. */
   readonly report: Pick<MachineReport, 'resources' | 'services' | 'standbyData'> | null;
 }
@@ -59,7 +61,7 @@ export function preflight(spec: GroupSpec, members: readonly SeenNode[]): GroupC
     nodes.length < nodesOf(spec).length ? ['A node has left the cluster: replace it with another node.'] : [];
   return [
     check('nodes', [...gone, ...silent.map(({ name }) => `${name} does not report.`)], []),
-    check('network', ofCandidates(lackOfNetworks), []),
+    check('network', [...ofCandidates(lackOfNetworks), ...ofCandidates(lackOfFirewallRules)], []),
     check(
       'services',
       [...ofCandidates(lackOfServices), ...ofCandidates(lackOfDirectories), ...ofCandidates(lackOfChecks)],
@@ -110,6 +112,21 @@ const lackOfNetworks = (node: SeenNode, { addresses }: Identity): string[] =>
   addresses
     .filter(({ address }) => prefixLengthFor(address, node) === undefined)
     .map(({ address }) => `${node.name} is not in the network of ${address}.`);
+
+/** The holder's own health checks bypass its firewall. Without checks, the ports of the services are unknown. */
+function lackOfFirewallRules({ name, firewallRules }: SeenNode, identity: Identity): string[] {
+  if (firewallRules === undefined) return [];
+  const describe = (what: string): string => `The firewall of ${name} has no rule for ${what} of ${identity.name}.`;
+  const checkedPorts = (identity.health?.checks ?? []).flatMap(({ port }) => port ?? []);
+  if (checkedPorts.length === 0)
+    return identity.services.length === 0 || firewallRules.some(({ kind }) => kind === 'allow')
+      ? []
+      : [describe('the services')];
+  const open = firewallRules.filter(({ kind }) => kind !== 'block').flatMap(({ ports }) => ports);
+  return checkedPorts
+    .filter((port) => !open.some(({ from, to }) => from <= port && port <= to))
+    .map((port) => describe(`port ${port}`));
+}
 
 const lackOfServices = ({ name, report }: SeenNode, { services }: Identity): string[] =>
   services
