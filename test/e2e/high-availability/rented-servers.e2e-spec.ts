@@ -4,6 +4,8 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { createApiClient } from '#libs/api-client';
 import type { MachineReport, MachineState } from '#libs/contracts';
 import { OVERLAY_DEVICE, OVERLAY_PREFIX_LENGTHS, overlayAddressOf } from '#libs/net';
+import { CertificateStore } from '../../../apps/manager/src/https/certificate-store.js';
+import { NotificationService } from '../../../apps/manager/src/monitoring/notification/notification.service.js';
 import { token } from '../../../apps/manager/src/init/token.js';
 import { NetworkTest } from '../../../apps/manager/src/nodes/joining/network-test.js';
 import { setUpFirstServer } from '../../../apps/manager/src/setup/first-server.js';
@@ -229,6 +231,23 @@ describe('a server with one address, at a provider that routes', { timeout: 600_
     });
     expect(second.node?.state?.sections?.mail).not.toHaveProperty('formerAddress');
     expect(first.node?.more.mailServer?.state).toBe('serving');
+  });
+
+  it('no longer counts the old address as an outage', async () => {
+    const { body } = await (await manager.logIn()).get(`/redundancy/what-if?nodeId=${first.id}`);
+    expect(body).toHaveProperty(
+      'consequences',
+      expect.arrayContaining([expect.objectContaining({ name: OLD, outcome: 'degraded' })]),
+    );
+  });
+
+  it("names the floating IP for the panel's DNS record and in the links of alarms", async () => {
+    await cli('service-domains add panel --domain panel.hosting.example');
+    const due = await manager.app.get(CertificateStore, { strict: false }).readDue('', [], 10);
+    expect(due).toContainEqual(expect.objectContaining({ purpose: 'panel', address: SITES }));
+    const link = await manager.app.get(NotificationService, { strict: false }).linkToAlarms({ panelUrl: null });
+    expect(link).toContain(`https://${SITES}:`);
+    await cli('service-domains remove panel');
   });
 
   it('stays as it is when the command is repeated', async () => {

@@ -21,7 +21,7 @@ import type { Actor } from '../platform/actor/actor.js';
 import { Transactor } from '../platform/database/transactor.js';
 import { balances, freeName, servicesAt, SiteServices } from '../sites/core/site-services.js';
 import { SitesService } from '../sites/core/sites.service.js';
-import { PANEL_TAG } from './rules/facts.js';
+import { PANEL_TAG } from '../load-balancing/services/panel-service.js';
 import type { AddressAction } from './rules/verdict.js';
 
 const ANY = { kind: 'any' } as const;

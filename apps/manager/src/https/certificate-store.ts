@@ -13,6 +13,7 @@ import { NEWEST_MAIL_SERVICE } from '../mail/model/mail-service.entity.js';
 import { SiteServices } from '../sites/core/site-services.js';
 import type { Purpose } from './answering-nodes.js';
 import type { AttemptResult, StoredCertificate } from './certificate-attempt.js';
+import { SELECT_PANEL_ADDRESS } from '../load-balancing/services/panel-service.js';
 
 /** A site or service whose certificate needs attention. */
 export interface DueCertificate {
@@ -74,7 +75,9 @@ export class CertificateStore {
       this.services.transactor.reader,
       `SELECT s.service AS id, s.domains, ${SERVICE_INPUTS} AS inputs, c.chain, c.issued, c.progress,
          coalesce((SELECT spec ->> 'address' FROM mail_service WHERE s.service = 'mail' ${NEWEST_MAIL_SERVICE}),
-           (SELECT address FROM address ORDER BY (purpose = 'quorum-ip') = (s.service = 'panel') DESC, id LIMIT 1), '') AS address
+           CASE WHEN s.service = 'panel' THEN (${SELECT_PANEL_ADDRESS}) END,
+           (SELECT address FROM address
+            ORDER BY (address IN (SELECT quorum_ip FROM cluster)) = (s.service = 'panel') DESC, node_id IS NOT NULL, id LIMIT 1), '') AS address
        FROM (${DOMAINS_BY_SERVICE}) s LEFT JOIN automatic_certificate c ON c.id = s.service
        WHERE s.service <> ALL ($2) AND (c.id IS NULL OR c.due_at <= $3 OR c.inputs <> ${SERVICE_INPUTS})`,
       [authorities, exceptIds, this.services.clock.now()],

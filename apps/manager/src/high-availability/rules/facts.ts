@@ -15,8 +15,6 @@ import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.
 
 /** Marks the real servers that a run has taken out of service, so that any later run can put them back. */
 export const PAUSED_TAG = 'paused-for:store-replica';
-/** Marks the virtual service through which admins reach a manager whose address is in the overlay. */
-export const PANEL_TAG = 'for:panel';
 
 export interface NodeFacts extends ViewedMachine, ReportingNode {
   readonly desiredRevision: number;

@@ -3,7 +3,8 @@ import { DomainError } from '#libs/errors';
 import { isInOverlay } from '#libs/net';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import { describeRoutingFault, findRouting } from '../../fleet/node-reports/routing.js';
-import { findOverlayAddress, isInService, listServersOn, PANEL_TAG, whyUnanswered } from './facts.js';
+import { PANEL_TAG } from '../../load-balancing/services/panel-service.js';
+import { findOverlayAddress, isInService, listServersOn, whyUnanswered } from './facts.js';
 import { act, assertPresent, getNode, type Situation, type Verdict, waitFor } from './verdict.js';
 
 /** Turns the overlay on, and waits until the running nodes reach each other through it. */

@@ -1,8 +1,9 @@
 import { familyOf } from '#libs/domain';
 import { isInOverlay } from '#libs/net';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
+import { PANEL_TAG } from '../../load-balancing/services/panel-service.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
-import { type Facts, listNodeAddresses, PANEL_TAG } from './facts.js';
+import { type Facts, listNodeAddresses } from './facts.js';
 import { assignAddresses, type Host, type Layout } from './layout.js';
 import type { AddressMove } from './run.js';
 

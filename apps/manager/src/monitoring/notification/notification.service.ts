@@ -21,6 +21,8 @@ import { NOTIFICATION_ID, NotificationEntity } from './notification.entity.js';
 import { NoticeOutbox } from './outbox.js';
 import { markAllNotified } from './notified-alarms.js';
 import { WaySettings } from './way-settings.js';
+import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
+import { readPanelAddress } from '../../load-balancing/services/panel-service.js';
 
 /** The default sender ID. It has 11 letters, the most that an SMS sender ID allows. */
 const SENDER = 'Directorate';
@@ -117,11 +119,13 @@ export class NotificationService {
   }
 
   /** Returns the URL of the panel's alarms page, or undefined if the manager has no address. */
-  async linkToAlarms({ panelUrl }: NotificationEntity): Promise<string | undefined> {
+  async linkToAlarms({ panelUrl }: Pick<NotificationEntity, 'panelUrl'>): Promise<string | undefined> {
     if (panelUrl !== null) return `${panelUrl}/panel/alarms`;
-    const { addresses, apiPort } = this.endpoints.listOutsideEndpoints(await readCluster(this.transactor.reader));
-    const [address] = addresses;
-    if (address === undefined) return undefined;
+    const { reader } = this.transactor;
+    const { addresses, apiPort } = this.endpoints.listOutsideEndpoints(await readCluster(reader));
+    const inner = (await readPanelAddress(reader)) ?? addresses[0];
+    if (inner === undefined) return undefined;
+    const address = (await readAddressBook(reader)).toPublic(inner);
     return `https://${isIPv6(address) ? `[${address}]` : address}:${apiPort}/panel/alarms`;
   }
 

@@ -1,7 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { familyOf } from '#libs/domain';
 import { PAIRING_TAG } from '../../load-balancing/services/node-address-rules.js';
-import { PANEL_TAG } from '../../high-availability/rules/facts.js';
+import { PANEL_TAG } from '../../load-balancing/services/panel-service.js';
 
 export interface NewNode {
   readonly id: string;

@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { PoolPolicy } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import type { NameColumns } from '../../fleet/machine-documents/virtual-service-key.js';
-import { PANEL_TAG } from '../../high-availability/rules/facts.js';
+import { PANEL_TAG } from '../../load-balancing/services/panel-service.js';
 import { PAIRING_TAG } from '../../load-balancing/services/node-address-rules.js';
 import type { RealServerEntity } from '../../load-balancing/services/real-server.entity.js';
 import type { MachineAddress } from '../../fleet/machines/machine.js';
