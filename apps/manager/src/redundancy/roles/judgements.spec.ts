@@ -410,8 +410,10 @@ describe('the planned shutdown of a node', () => {
 
   it('loses a role whose clients would not follow it', () => {
     const scene = sceneOf({});
-    const addressFaults = new Map(scene.section.roles.map(({ id }) => [id, 'The token has expired.']));
-    expect(forecastRoles({ ...scene, addressFaults }, 'a').consequences.at(-1)).toMatchObject({
+    const role = { ...ROLE, addresses: [{ address: '192.0.2.25', prefixLength: 32 }] };
+    const section = { ...scene.section, roles: [role] };
+    const addressFaults = new Map([[role.id, 'The token has expired.']]);
+    expect(forecastRoles({ ...scene, section, addressFaults }, 'a').consequences.at(-1)).toMatchObject({
       outcome: 'lost',
       reason: 'The token has expired.',
     });
