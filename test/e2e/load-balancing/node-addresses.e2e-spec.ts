@@ -171,6 +171,8 @@ it('shows its sites as down if its node is no app server', async () => {
 
 it('gives the address of a removed node to no other, and shows its sites as down', async () => {
   await cli(`sites dns-services update main --addresses ${OWN},10.77.0.80`);
+  const refusal = await cluster.admin.delete(`/nodes/${nodes[0].machine.id}?force=true`);
+  expect(refusal.text).toContain(`clients may get no answer at ${OWN}`);
   await cli('nodes remove node-1 --force --confirm node-1 --wait');
   expect(await cli('sites dns-services list')).not.toContain(OWN);
   expect(await cli('sites show shop')).toContain('belongs to a node that was removed');

@@ -91,11 +91,15 @@ async function proveShutdown(rented: ProviderCluster): Promise<void> {
   await agent.start();
 }
 
-async function runVirtualIp(rented: ProviderCluster, measure: Measure): Promise<void> {
+async function shareVirtualIp(rented: ProviderCluster): Promise<void> {
   const { api } = rented.cluster;
   await rented.post('/addresses', { spec: { address: VIRTUAL_IP, prefixLength: 24 } });
   await rented.untilState(VIRTUAL_IP, 'routed');
   await api.finish(await api.change('PATCH', '/director-settings', { spec: { failover: { isEnabled: true } } }));
+}
+
+async function runVirtualIp(rented: ProviderCluster, measure: Measure): Promise<void> {
+  await shareVirtualIp(rented);
   for (const prove of [proveDrill, provePowerCut, proveShutdown, proveTugOfWar]) await prove(rented, measure);
 }
 
@@ -161,6 +165,16 @@ async function runRole(rented: ProviderCluster, measure: Measure): Promise<void>
   );
 }
 
+async function runRemoval(rented: ProviderCluster): Promise<void> {
+  const { cluster, model } = rented;
+  await shareVirtualIp(rented);
+  const holder = await rented.untilDirectorsReady();
+  model.delayMs = 8000;
+  await cluster.api.finish(await cluster.api.change('DELETE', `/nodes/${cluster.nodeId(holder)}?drainSeconds=1`));
+  expectEqual(model.holderOf(VIRTUAL_IP), otherThan(holder).name, 'the route when the node has left');
+  await rented.untilServed(VIRTUAL_IP, otherThan(holder));
+}
+
 export const addressProviders: Suite<ProviderCluster> = {
   name: 'providers',
   file: 'test/scenarios/load-balancing/providers/providers-suite.ts',
@@ -176,6 +190,12 @@ export const addressProviders: Suite<ProviderCluster> = {
       about: 'a provider follows a writer role, and each fault of its API is named',
       spoilsCluster: true,
       run: runRole,
+    },
+    {
+      name: 'provider-removal',
+      about: 'a director leaves the cluster only after the provider has moved its address',
+      spoilsCluster: true,
+      run: runRemoval,
     },
   ],
   up: (place) => ProviderCluster.up(place),

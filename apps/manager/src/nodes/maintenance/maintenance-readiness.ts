@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../platform/config/clock.js';
+import type { AwaitedAddress } from '../../load-balancing/drains/awaited-addresses.js';
 import { NodeProgress } from '../../load-balancing/drains/node-progress.js';
 import { MachineStateRepository } from '../../fleet/machine-documents/machine-state.repository.js';
 import type { Machine } from '../../fleet/machines/machine.js';
@@ -13,14 +14,19 @@ import { canTakeOver } from './can-take-over.js';
 import { applyForecast, decideReadiness, type OwnDirection, type SeenOnNode } from './decide-readiness.js';
 import type { Readiness } from './maintenance.js';
 import type { ReadinessView } from './maintenance.dto.js';
-import { findRouting } from '../../fleet/node-reports/routing.js';
 
 interface Observed {
   readonly servers: readonly SeenOnNode[];
   readonly direction: OwnDirection | null;
   readonly heldRoles: readonly string[];
   readonly forecast: ShutdownForecast;
+  readonly awaited: readonly AwaitedAddress[];
 }
+
+const withAwaited = (forecast: ShutdownForecast, awaited: readonly AwaitedAddress[]): ShutdownForecast => ({
+  ...forecast,
+  delays: [...forecast.delays, ...awaited.map(({ reason }) => reason)],
+});
 
 /** Determines from the reports of all directors whether a node can be rebooted. */
 @Injectable()
@@ -36,9 +42,9 @@ export class MaintenanceReadiness {
   ) {}
 
   async assess(nodeId: string): Promise<ReadinessView> {
-    const { servers, direction, heldRoles, forecast } = await this.observe(nodeId);
+    const { servers, direction, heldRoles, forecast, awaited } = await this.observe(nodeId);
     const drained = decideReadiness(servers, direction, heldRoles);
-    return { ...applyForecast(drained, forecast), consequences: forecast.consequences };
+    return { ...applyForecast(drained, withAwaited(forecast, awaited)), consequences: forecast.consequences };
   }
 
   /**
@@ -46,14 +52,15 @@ export class MaintenanceReadiness {
    * need not leave the node if they have nowhere to go.
    */
   async assessDrain(nodeId: string, mayStay: (loss: ConsequenceView) => boolean): Promise<Readiness> {
-    const { servers, direction, heldRoles, forecast } = await this.observe(nodeId);
-    const staying = forecast.consequences.filter((one) => one.outcome === 'lost' && mayStay(one));
-    const keepsVirtualIps =
-      direction?.others === 0 ||
-      staying.some(({ kind, name }) => kind === 'virtual-ip' && forecast.nodeAddresses?.includes(name) !== true);
+    const { servers, direction, heldRoles, forecast, awaited } = await this.observe(nodeId);
+    const staying = forecast.stranded.filter(mayStay);
+    const keepsVirtualIps = direction?.others === 0 || staying.some(({ kind }) => kind === 'virtual-ip');
     const leavingRoles = heldRoles.filter((role) => !staying.some(({ name }) => name === role));
     const drained = decideReadiness(servers, keepsVirtualIps ? null : direction, leavingRoles);
-    return applyForecast(drained, { ...forecast, consequences: [], hazards: [] });
+    const needed = awaited.filter(
+      ({ address, reason }) => !mayStay({ kind: 'virtual-ip', name: address, outcome: 'lost', reason }),
+    );
+    return applyForecast(drained, { ...withAwaited(forecast, needed), consequences: [], hazards: [] });
   }
 
   private async observe(nodeId: string): Promise<Observed> {
@@ -63,23 +70,8 @@ export class MaintenanceReadiness {
     // The forecast also knows of a holder that has stopped reporting; the node itself also knows of a role it is stopping.
     const heldRoles = [...new Set([...forecast.heldRoles, ...(await this.heldRoles(nodeId))])];
     const direction = machine.roles.includes('director') ? await this.direction(machine) : null;
-    const delays = [...forecast.delays, ...(await this.listRoutedHere(machine))];
-    return { servers, direction, heldRoles, forecast: { ...forecast, delays } };
-  }
-
-  /** Visitors still arrive at the node until the provider agrees with the new holder of its addresses. */
-  private async listRoutedHere({ id, name }: Machine): Promise<string[]> {
-    const report = this.store.getLatest(id)?.report;
-    if (report?.routing === undefined) return [];
-    const networks = ((await this.states.newest()).get(id)?.sections?.addressProviders ?? []).flatMap(
-      (one) => one.networks,
-    );
-    return findRouting(
-      report,
-      networks.filter(({ usedAddresses }) => usedAddresses.length > 0),
-    )
-      .filter(({ heldSince, routedTo }) => heldSince === null && routedTo === name)
-      .map(({ address }) => `The provider still routes ${address} to this node.`);
+    const awaited = (await this.progress.listAwaitedAddresses(machine)).filter(({ isHeld }) => !isHeld);
+    return { servers, direction, heldRoles, forecast, awaited };
   }
 
   private async heldRoles(nodeId: string): Promise<string[]> {

@@ -11,8 +11,8 @@ export interface ShutdownForecast {
    * of the voters, and the last current copy of a replicated store or of the manager's database.
    */
   readonly hazards: readonly string[];
-  /** The consequences with these names are about the node's own addresses, although their kind is `virtual-ip`. */
-  readonly nodeAddresses?: readonly string[];
+  /** The lost roles and virtual IPs that no other node would take. Others can move, and be lost if no client follows. */
+  readonly stranded: readonly ConsequenceView[];
   /** The names of the writer roles that the node holds. */
   readonly heldRoles: readonly string[];
   /** The names of the node's writer roles that another node is about to serve, but does not serve yet. */

@@ -1,6 +1,8 @@
 import { Injectable } from '@nestjs/common';
+import { DomainError } from '#libs/errors';
 import { leftOverText, sumOfLeftOvers } from '#libs/pool';
 import { MachineStatePublisher } from '../../fleet/machine-documents/machine-state-publisher.js';
+import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { NodeProgress } from '../../load-balancing/drains/node-progress.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -8,6 +10,8 @@ import { OperationsService } from '../../records/operations/operations.service.j
 import { TaskPace } from '../tasks/task-pace.js';
 
 const POLL_MS = 1000;
+/** Hetzner Robot takes about a minute for each address. */
+const ADDRESS_PATIENCE_MS = 600_000;
 
 /** Drains a node before removal: stops new connections, then waits for the existing ones to end. */
 @Injectable()
@@ -29,6 +33,22 @@ export class EmptyNode {
       await this.machines.change(tx, machineId, { isInMaintenance: true });
       await this.publisher.publish(tx, operationId);
     });
+  }
+
+  /** Unlike open connections, an address is not given up at a deadline, because all its future clients would be lost. */
+  async waitForAddresses(operationId: string, machine: Machine): Promise<void> {
+    let lastLine = '';
+    const done = await this.pace.until(operationId, ADDRESS_PATIENCE_MS, POLL_MS, async () => {
+      const line = (await this.progress.listAwaitedAddresses(machine)).map(({ reason }) => reason).join(' ');
+      if (line === '') return true;
+      if (line !== lastLine) await this.operations.log(operationId, line);
+      lastLine = line;
+      return null;
+    });
+    if (done === null)
+      throw new DomainError('conflict', `${machine.name} was not removed. ${lastLine}`, {
+        hint: 'Send the request again when the address has moved, or remove the node with force=true.',
+      });
   }
 
   /** Logs the remaining connections to the operation whenever they change. Does not wait for closing connections. */

@@ -25,6 +25,7 @@ export class RemovalImpact {
     const losses = [
       ...(await this.lastServers(tx, machine.id)),
       ...(await this.lastDirector(tx, machine)),
+      ...lostAddresses(forecast),
       ...(await keptStores(tx, machine.id)),
       ...(await keptDatabaseServices(tx, machine.id)),
       ...(await listSingleMailServices(tx, machine.id)).map((name) => `no node runs the mail service ${name}`),
@@ -58,6 +59,12 @@ export class RemovalImpact {
     return rows.map(({ name }) => `the virtual service ${name} has no real server`);
   }
 }
+
+/** Names the node's own addresses that are in use, and the virtual IPs that clients would not follow. */
+const lostAddresses = ({ consequences, stranded }: ShutdownForecast): string[] =>
+  consequences
+    .filter((one) => one.kind === 'virtual-ip' && one.outcome === 'lost' && !stranded.includes(one))
+    .map(({ name }) => `clients may get no answer at ${name}`);
 
 function refusal(name: string, losses: readonly string[], hazards: readonly string[] = []): DomainError {
   return new DomainError(

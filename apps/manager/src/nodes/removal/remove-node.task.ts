@@ -64,6 +64,7 @@ export class RemoveNodeTask extends TaskHandler {
     await this.step(operationId, 'drain', async () => {
       await this.emptying.begin(operationId, machine.id);
       await this.machineWait.forAnswers(operationId);
+      await this.emptying.waitForAddresses(operationId, machine);
     });
     await this.step(operationId, 'wait', () => this.emptying.wait(operationId, machine.id, drainSeconds));
   }

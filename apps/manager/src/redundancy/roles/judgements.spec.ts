@@ -399,11 +399,13 @@ describe('the planned shutdown of a node', () => {
       virtualIps: [{ address: '192.0.2.80' }],
       virtualServices: [],
     } as unknown as ClusterView;
-    expect(forecastVirtualIps(sceneOf({}), view, 'a')).toMatchObject([{ outcome: 'moves', reason: 'b takes over.' }]);
-    expect(forecastVirtualIps(sceneOf({ b: DEAD }), view, 'a')).toMatchObject([{ outcome: 'lost' }]);
-    expect(forecastVirtualIps(sceneOf({}), view, 'b')).toEqual([]);
+    expect(forecastVirtualIps(sceneOf({}), view, 'a').consequences).toMatchObject([
+      { outcome: 'moves', reason: 'b takes over.' },
+    ]);
+    expect(forecastVirtualIps(sceneOf({ b: DEAD }), view, 'a').consequences).toMatchObject([{ outcome: 'lost' }]);
+    expect(forecastVirtualIps(sceneOf({}), view, 'b').consequences).toEqual([]);
     const faulty = [{ addresses: ['192.0.2.80'], addressFault: 'The token has expired.' }];
-    expect(forecastVirtualIps(sceneOf({}), view, 'a', faulty)).toMatchObject([
+    expect(forecastVirtualIps(sceneOf({}), view, 'a', faulty).consequences).toMatchObject([
       { outcome: 'lost', reason: 'The token has expired.' },
     ]);
   });
@@ -413,7 +415,10 @@ describe('the planned shutdown of a node', () => {
     const role = { ...ROLE, addresses: [{ address: '192.0.2.25', prefixLength: 32 }] };
     const section = { ...scene.section, roles: [role] };
     const addressFaults = new Map([[role.id, 'The token has expired.']]);
-    expect(forecastRoles({ ...scene, section, addressFaults }, 'a').consequences.at(-1)).toMatchObject({
+    const { consequences, stranded } = forecastRoles({ ...scene, section, addressFaults }, 'a');
+    // A drain must still wait for the handover.
+    expect(stranded).toEqual([]);
+    expect(consequences.at(-1)).toMatchObject({
       outcome: 'lost',
       reason: 'The token has expired.',
     });

@@ -12,7 +12,7 @@ import { continuesWithout, partnerOf } from '../status/partnership-views.js';
 import { type Assumptions, listDelays, roleViews } from '../status/role-views.js';
 import { hasAddress, nodeIn, reportIn, type RolesSnapshot } from '../status/roles-snapshot.js';
 import { describeLoss, voterViews } from '../status/voter-views.js';
-import { type Addressed, type AddressOwner, forRoles, forVoters, withAddressFaults } from './consequences.js';
+import { type AddressOwner, forRoles, forVoters, withAddressFaults } from './consequences.js';
 
 const NO_MAJORITY = 'No node may hold this role without a majority.';
 const MANAGER_PAUSES = 'The panel and the API pause for a few seconds.';
@@ -20,7 +20,8 @@ const MANAGER_PAUSES = 'The panel and the API pause for a few seconds.';
 /** Predicts what a planned shutdown of a node means for the voters and the writer roles. */
 export function forecastRoles(snapshot: RolesSnapshot, nodeId: string): ShutdownForecast {
   const roles = roleViews(snapshot);
-  if (roles.length === 0) return { consequences: [], hazards: [], heldRoles: [], movingRoles: [], delays: [] };
+  if (roles.length === 0)
+    return { consequences: [], stranded: [], hazards: [], heldRoles: [], movingRoles: [], delays: [] };
   const heldRoles = roles.flatMap(({ name, holder }) => (holder?.nodeId === nodeId ? name : []));
   const assumed = assumeShutdown(snapshot, nodeId, heldRoles.length > 0);
   const absentVoters = voterViews(snapshot).flatMap((voter) =>
@@ -34,17 +35,16 @@ export function forecastRoles(snapshot: RolesSnapshot, nodeId: string): Shutdown
   }));
   const losesMajority = votes.some(({ outcome }) => outcome === 'lost');
   const managerName = roles.find(({ kind }) => kind === 'manager')?.name;
-  const fates = withAddressFaults(forRoles(snapshot, nodeId, assumed), roles).map(
-    ({ kind, name, outcome, reason }): ConsequenceView => {
-      if (losesMajority) return { kind, name, outcome, reason: NO_MAJORITY };
-      return {
-        kind,
-        name,
-        outcome,
-        reason: outcome === 'moves' && name === managerName ? `${reason} ${MANAGER_PAUSES}` : reason,
-      };
-    },
-  );
+  const moves = forRoles(snapshot, nodeId, assumed);
+  const fates = withAddressFaults(moves, roles).map(({ kind, name, outcome, reason }): ConsequenceView => {
+    if (losesMajority) return { kind, name, outcome, reason: NO_MAJORITY };
+    return {
+      kind,
+      name,
+      outcome,
+      reason: outcome === 'moves' && name === managerName ? `${reason} ${MANAGER_PAUSES}` : reason,
+    };
+  });
   const { name } = nodeIn(snapshot, nodeId);
   // If all voters are there and the majority still depends on this one, there is nothing that the admin could wait for.
   const majority =
@@ -53,6 +53,7 @@ export function forecastRoles(snapshot: RolesSnapshot, nodeId: string): Shutdown
       : [];
   return {
     consequences: [...votes, ...fates],
+    stranded: moves.filter(({ outcome }) => outcome === 'lost'),
     hazards: [...majority, ...roles.flatMap((role) => describeLastCopy(role, nodeId, assumed))],
     heldRoles,
     movingRoles: roles.flatMap((role) => (isMovingAway(role, nodeId) ? role.name : [])),
@@ -116,7 +117,7 @@ export function forecastVirtualIps(
   view: ActiveDirectorInput<ViewedMachine>,
   nodeId: string,
   groups: readonly AddressOwner[] = [],
-): ConsequenceView[] {
+): Pick<ShutdownForecast, 'consequences' | 'stranded'> {
   const held = view.virtualIps
     .map(({ address }) => address)
     .filter(
@@ -127,20 +128,18 @@ export function forecastVirtualIps(
       .filter(({ id, isInMaintenance }) => id !== nodeId && !isInMaintenance && reportIn(snapshot, id) !== null)
       .map(({ name }) => name)
       .join(' or ');
-  const fates = held.map((address): Addressed => {
-    const successors = successorsOf(address);
-    return {
-      kind: 'virtual-ip',
-      name: address,
-      addresses: [address],
-      outcome: successors === '' ? 'lost' : 'moves',
-      reason: successors === '' ? 'No other director is in service.' : `${successors} takes over.`,
-    };
+  const faultOf = (address: string): string | undefined =>
+    successorsOf(address) === '' ? undefined : groups.find((one) => one.addresses.includes(address))?.addressFault;
+  const unfollowed = held.flatMap((name): ConsequenceView[] => {
+    const reason = faultOf(name);
+    return reason === undefined ? [] : [{ kind: 'virtual-ip', name, outcome: 'lost', reason }];
   });
-  return [...groupBy(withAddressFaults(fates, groups), ({ reason }) => reason)].map(([reason, alike]) => ({
+  const followed = held.filter((address) => faultOf(address) === undefined);
+  const fates = [...groupBy(followed, successorsOf)].map(([successors, addresses]): ConsequenceView => ({
     kind: 'virtual-ip',
-    name: alike.map(({ name }) => name).join(', '),
-    outcome: alike.some(({ outcome }) => outcome === 'lost') ? 'lost' : 'moves',
-    reason,
+    name: addresses.join(', '),
+    outcome: successors === '' ? 'lost' : 'moves',
+    reason: successors === '' ? 'No other director is in service.' : `${successors} takes over.`,
   }));
+  return { consequences: [...unfollowed, ...fates], stranded: fates.filter(({ outcome }) => outcome === 'lost') };
 }

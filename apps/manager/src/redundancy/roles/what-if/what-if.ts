@@ -88,23 +88,30 @@ export class WhatIf {
     const context = await this.views.context(tx);
     const isDirector = context.machines.some(({ id, roles }) => id === nodeId && roles.includes('director'));
     const forecast = forecastRoles(snapshot, nodeId);
+    const virtualIps = isDirector
+      ? await this.forecastDirector(tx, snapshot, nodeId)
+      : { consequences: [], stranded: [] };
     const own = await judgeNodeAddresses(tx, context, nodeId);
     const consequences = [
       ...forManager(snapshot, context, nodeId),
       ...forecast.consequences,
-      ...(isDirector ? await this.forecastDirector(tx, snapshot, nodeId) : []),
+      ...virtualIps.consequences,
       ...own.map(withoutAddresses),
       ...(await storesKeptBy(tx, nodeId)).filter(({ sites }) => sites > 0).map(forStore),
       ...(await listSingleMailServices(tx, nodeId)).map(forSingleMail),
     ];
-    return { ...forecast, consequences: consequences.sort(worstFirst), nodeAddresses: own.map(({ name }) => name) };
+    return {
+      ...forecast,
+      consequences: consequences.sort(worstFirst),
+      stranded: [...forecast.stranded, ...virtualIps.stranded],
+    };
   }
 
   private async forecastDirector(
     tx: EntityManager,
     snapshot: RolesSnapshot,
     nodeId: string,
-  ): Promise<ConsequenceView[]> {
+  ): Promise<Pick<ShutdownForecast, 'consequences' | 'stranded'>> {
     const view = await this.views.read(tx);
     return forecastVirtualIps(snapshot, view, nodeId, (await this.failover.describe(tx, view)).groups);
   }
