@@ -224,7 +224,11 @@ describe('a server with one address, at a provider that routes', { timeout: 600_
       { name: 'sms-198-51-100-7', servers: both },
       { name: 'web-198-51-100-7', servers: both },
     ]);
-    await soon(() => expect(JSON.stringify(first.node?.state?.sections?.dns)).not.toContain(OLD));
+    const readZones = (): string => JSON.stringify(first.node?.state?.sections?.dns?.zones);
+    await soon(() => expect(readZones()).not.toContain(OLD));
+    expect(readZones()).toContain(SITES);
+    // Resolvers keep the old glue record for a while.
+    expect(first.node?.state?.sections?.dns?.addresses).toContain(OLD);
     expect(first.node?.state?.sections).toMatchObject({
       mail: { address: MAIL, formerAddress: OLD },
       storeReplica: { address: '10.213.74.1' },
