@@ -4,7 +4,7 @@ import { cutOffDuring } from './faults.js';
 
 const CUT_MS = 60_000;
 /** DRBD pauses the store until it has given the other copy up. Visitors at the wrong director wait for the whole cut. */
-const LONGEST_GAP_MS = 45_000;
+const LONGEST_GAP_MS = 20_000;
 
 export const partitions: Trial = {
   name: 'partitions',
