@@ -277,11 +277,13 @@ export class Machine {
     expect(!this.isOn, `${this.name} is still using its disk`);
     const container = [`--directory=${this.disk}`, '--register=no', '--keep-unit', '--console=pipe', '--as-pid2'];
     const network = [`--network-namespace-path=/run/netns/${SWITCH}`, '--resolv-conf=off'];
+    // A boot would create it. Without it, /var/lock leads nowhere, and dpkg refuses to share that link between packages.
+    const locks = '--tmpfs=/run/lock:mode=1777';
     await mustRun(host, ['mount', '-o', 'loop', diskOf(this.emulated), this.disk]);
     try {
       await mustRun(
         host,
-        [...this.base.nspawn, ...container, ...network, 'bash', '-c', `${AS_ADMIN}; ${line}`],
+        [...this.base.nspawn, ...container, ...network, locks, 'bash', '-c', `${AS_ADMIN}; ${line}`],
         options,
       );
     } finally {
