@@ -10,9 +10,10 @@ import { SLIM_RSPAMD } from '../../../lab/src/install/slim-rspamd.js';
 
 type Host = Pick<Machine, 'name' | 'address'>;
 
+/** rspamd recommends a Redis server. On Debian 13, apt would choose Valkey, which has not been downloaded. */
 const SERVER_PACKAGES = `keepalived etcd-server nfs-kernel-server nfs-common quota e2fsprogs drbd-utils nginx-light
   mariadb-server mariadb-backup socat ${PHP_PACKAGES.join(' ')} proftpd-core proftpd-mod-crypto knot
-  postfix dovecot-imapd dovecot-pop3d dovecot-lmtpd dovecot-sieve rspamd msmtp`.replaceAll(/\s+/g, ' ');
+  postfix dovecot-imapd dovecot-pop3d dovecot-lmtpd dovecot-sieve rspamd redis-server msmtp`.replaceAll(/\s+/g, ' ');
 
 export async function removeLastRun(): Promise<void> {
   await rm(CLUSTER_DIRECTORY, { recursive: true, force: true });
