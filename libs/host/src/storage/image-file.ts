@@ -1,13 +1,30 @@
-import { mkdir, open, readdir, stat, statfs } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { mkdir, open, readdir, readFile, stat, statfs } from 'node:fs/promises';
+import { basename, dirname, join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { DomainError } from '#libs/errors';
 import type { CommandRunner } from '../command/command-runner.js';
+
+const DETACH = { patienceMs: 10_000, pollMs: 20 };
 
 export const losetup = async (runner: CommandRunner, ...args: string[]): Promise<string> =>
   (await runner.run({ program: 'losetup', args, timeoutMs: 60_000 })).stdout.trim();
 
 export const loopsOf = async (runner: CommandRunner, path: string): Promise<string[]> =>
   (await losetup(runner, '-n', '-O', 'NAME', '-j', path)).split('\n').filter((line) => line !== '');
+
+/**
+ * The kernel detaches a loop device only when its last user closes it, and udev opens it after each change. Until then,
+ * `losetup --nooverlap` would hand the device out again. A user that stays longer is left to the kernel.
+ */
+export async function detachLoop(runner: CommandRunner, device: string): Promise<void> {
+  const readBackingFile = (): Promise<string | null> =>
+    readFile(`/sys/block/${basename(device)}/loop/backing_file`, 'utf8').catch(() => null);
+  const file = await readBackingFile();
+  await losetup(runner, '-d', device);
+  if (file === null) return;
+  const untilMs = performance.now() + DETACH.patienceMs;
+  while (performance.now() < untilMs && (await readBackingFile()) === file) await sleep(DETACH.pollMs);
+}
 
 /** The free space that would remain if all sparse images in the directory were full. */
 async function measureUnpromisedBytes(directory: string): Promise<number> {
@@ -38,5 +55,10 @@ export async function sizeImage(runner: CommandRunner, path: string, sizeBytes: 
   } finally {
     await file.close();
   }
-  for (const device of await loopsOf(runner, path).catch(() => [])) await losetup(runner, '-c', device);
+  for (const device of await loopsOf(runner, path).catch(() => [])) {
+    await losetup(runner, '-c', device).catch(async (error: unknown) => {
+      // The device of an image that was just unmounted goes away on its own.
+      if ((await loopsOf(runner, path)).includes(device)) throw error;
+    });
+  }
 }

@@ -26,7 +26,7 @@ import type { FilePort } from '../files/file-port.js';
 import { syncDirectory } from '../files/whole-file.js';
 import type { ModulePort } from '../network/network-port.js';
 import { killUsersOf } from './directory-users.js';
-import { loopsOf, losetup, sizeImage } from './image-file.js';
+import { detachLoop, loopsOf, losetup, sizeImage } from './image-file.js';
 import { missingPackagesOf } from '../command/installed.js';
 import { foreignExports } from './linux-store-server.js';
 import { readMounts } from './linux-mounts.js';
@@ -186,7 +186,7 @@ export class LinuxReplica implements ReplicaPort {
         const isOurs = textOf(`/sys/block/${loop.slice('/dev/'.length)}/loop/backing_file`).startsWith(
           realpathSync(IMAGES),
         );
-        if (isOurs) await losetup(this.runner, '-d', loop);
+        if (isOurs) await detachLoop(this.runner, loop);
       }
     }
     this.grownBytes = 0;
@@ -245,7 +245,7 @@ export class LinuxReplica implements ReplicaPort {
     try {
       await this.run('drbdmeta', '--force', String(DRBD.minor), 'v08', loop, 'flex-external', 'create-md');
     } finally {
-      await losetup(this.runner, '-d', loop);
+      await detachLoop(this.runner, loop);
     }
     await this.files.write(idPath(path), `${EMPTY_COPY_ID}\n`);
     await rename(fresh, path);
