@@ -66,6 +66,9 @@ export const debianUpgrade: Trial = {
       manager.run(command('directorate-agent upgrade-postgresql')),
     );
     for (const server of cluster.servers) {
+      // keepalived starts even with a script that it rejects, and then cannot notice a dead agent.
+      await server.run('keepalived --config-test --use-file /var/lib/directorate/agent/failover/keepalived.conf');
+      await server.run('test -s /run/directorate-failover/*/keepalived');
       await server.run('grep -x 17 /var/lib/directorate-pair/postgres/data/PG_VERSION');
       await server.run('grep -x 15 /var/lib/directorate-pair/postgres/kept/*.data/PG_VERSION');
       await server.run('grep ^11.8 /var/lib/directorate-db/*/data/mariadb_upgrade_info');

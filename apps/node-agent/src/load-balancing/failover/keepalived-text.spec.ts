@@ -34,7 +34,7 @@ describe(keepalivedText.name, () => {
   track_script {
     life
   }
-  notify_master "/bin/sh /var/lib/d/taken.sh /run/d/taken-51"
+  notify_master "/usr/bin/sh /var/lib/d/taken.sh /run/d/taken-51"
   virtual_ipaddress {
     10.0.0.100/24 dev eth0
   }
@@ -76,6 +76,6 @@ describe(keepalivedText.name, () => {
       'vrrp_instance directorate-51',
     ]);
     const life = statements.find(({ words }) => words[0] === 'vrrp_script')?.block ?? [];
-    expect(life[0]?.words).toEqual(['script', '/bin/sh /var/lib/d/life.sh /run/d']);
+    expect(life[0]?.words).toEqual(['script', '/usr/bin/sh /var/lib/d/life.sh /run/d']);
   });
 });

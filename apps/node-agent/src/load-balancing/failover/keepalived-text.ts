@@ -26,6 +26,8 @@ export const PRIORITY = 250;
 const PREFERRED_PRIORITY = 252;
 /** The priority penalty for a director whose agent is dead, since its real servers are no longer checked. */
 const WITHOUT_AGENT = '-100';
+/** keepalived 2.3.3 disables a script as insecure if its path leads through the link /bin. */
+const SHELL = '/usr/bin/sh';
 
 const line = (...words: string[]): Directive => ({ words });
 const block = (words: readonly string[], inner: readonly Directive[]): Directive => ({ words, block: inner });
@@ -57,7 +59,7 @@ export function keepalivedText(section: FailoverSection, files: KeepalivedFiles,
     block(
       ['vrrp_script', 'life'],
       [
-        line('script', `/bin/sh ${files.lifeProgram} ${files.signs}`),
+        line('script', `${SHELL} ${files.lifeProgram} ${files.signs}`),
         line('interval', '2'),
         line('timeout', '20'),
         line('weight', WITHOUT_AGENT),
@@ -110,7 +112,7 @@ function instance(
       ...(usesVirtualMac === true ? [line('garp_master_refresh', '10')] : []),
       block(['track_file'], [line('hold'), line('lower'), line(`disabled-${routerId}`)]),
       block(['track_script'], [line('life')]),
-      line('notify_master', `/bin/sh ${takenProgram} ${signs}/taken-${routerId}`),
+      line('notify_master', `${SHELL} ${takenProgram} ${signs}/taken-${routerId}`),
       block(['virtual_ipaddress'], first === undefined ? [] : [first]),
       // Only the first address is advertised. An advert cannot hold them all, and directors that learn of a new address
       // at different times would reject each other's adverts.
