@@ -47,7 +47,7 @@ function whyUnproven(facts: Facts, addresses: readonly string[]): string | null 
     const holder = facts.nodes.find(({ report }) =>
       report?.addresses.some((one) => one.address === address && one.device !== 'lo'),
     );
-    if (holder === undefined) return `No director holds ${address} yet.`;
+    if (holder === undefined) return `No director holds ${address} yet. ${whyDirectorsUnready(facts) ?? ''}`.trim();
     const routing = describeRoutingWait(holder.report, [{ address }]);
     if (routing !== null) return routing;
     // Web servers run only for sites. SMS gateways are left out, because they fail their check without a link.
