@@ -238,8 +238,8 @@ describe('a server with one address, at a provider that routes', { timeout: 600_
   });
 
   it('no longer counts the old address as an outage', async () => {
-    const { body } = await (await manager.logIn()).get(`/redundancy/what-if?nodeId=${first.id}`);
-    expect(body).toHaveProperty(
+    const answer = await (await manager.logIn()).get(`/redundancy/what-if?nodeId=${first.id}`);
+    expect(answer.body).toHaveProperty(
       'consequences',
       expect.arrayContaining([expect.objectContaining({ name: OLD, outcome: 'degraded' })]),
     );

@@ -21,7 +21,13 @@ function listFaults(aliases: readonly string[], virtualIps: readonly string[] = 
   const identity = { roleId: 'r', name: 'phone', nodeId: 'a', addresses: asHosts(aliases), services: [], priority: 1 };
   return specFaults(
     { ...DEFAULT_SPEC, identities: [identity], standbyIds: ['b'] },
-    { machines, quorumIp: null, virtualIps: asHosts(virtualIps), managerAddresses: [], others: [] },
+    {
+      machines,
+      quorumIp: null,
+      virtualIps: asHosts(virtualIps).map(({ address }) => ({ address, prefixLength: 32, preferredDirectorId: null })),
+      managerAddresses: [],
+      others: [],
+    },
   ).map(({ message }) => message);
 }
 
