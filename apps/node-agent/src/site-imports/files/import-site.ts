@@ -132,7 +132,7 @@ function explained(error: unknown, { user, uid }: SiteImport['site'], home: stri
       MORE_SPACE,
     );
   }
-  if (!words.includes('/usr/bin/mkdir') || !words.includes('Permission denied')) return error;
+  if (!words.includes('mkdir: cannot create') || !words.includes('Permission denied')) return error;
   return new DomainError('conflict', `${user} cannot write to its own directory ${home}. Nothing was changed.`, {
     hint: `Restore its ownership: chown ${uid}:${uid} ${home}`,
     cause: error,
