@@ -37,37 +37,46 @@ export class EmptyNode {
 
   /** Unlike open connections, an address is not given up at a deadline, because all its future clients would be lost. */
   async waitForAddresses(operationId: string, machine: Machine): Promise<void> {
-    let lastLine = '';
-    const done = await this.pace.until(operationId, ADDRESS_PATIENCE_MS, POLL_MS, async () => {
-      const line = (await this.progress.listAwaitedAddresses(machine)).map(({ reason }) => reason).join(' ');
-      if (line === '') return true;
-      if (line !== lastLine) await this.operations.log(operationId, line);
-      lastLine = line;
-      return null;
+    const unfinished = await this.follow(operationId, ADDRESS_PATIENCE_MS, async () => {
+      const awaited = await this.progress.listAwaitedAddresses(machine);
+      return { line: awaited.map(({ reason }) => reason).join(' '), isDone: awaited.length === 0 };
     });
-    if (done === null)
-      throw new DomainError('conflict', `${machine.name} was not removed. ${lastLine}`, {
+    if (unfinished !== null)
+      throw new DomainError('conflict', `${machine.name} was not removed, and stays drained. ${unfinished}`, {
         hint: 'Send the request again when the address has moved, or remove the node with force=true.',
       });
   }
 
-  /** Logs the remaining connections to the operation whenever they change. Does not wait for closing connections. */
+  /** Does not wait for closing connections. */
   async wait(operationId: string, machineId: string, drainSeconds: number): Promise<void> {
-    let lastLine = '';
-    const done = await this.pace.until(operationId, drainSeconds * 1000, POLL_MS, async () => {
+    const unfinished = await this.follow(operationId, drainSeconds * 1000, async () => {
       const servers = await this.progress.measure(machineId);
       const isKnown = servers.every((server) => server.isKnown && server.isApplied);
       const left = sumOfLeftOvers(servers.map((server) => server.left));
       const line = isKnown ? `${leftOverText(left)}.` : 'The directors have not reported yet.';
-      if (line !== lastLine) await this.operations.log(operationId, line);
-      lastLine = line;
-      return isKnown && left.isEmpty ? left : null;
+      return { line, isDone: isKnown && left.isEmpty };
     });
-    if (done === null) {
+    if (unfinished !== null) {
       await this.operations.log(
         operationId,
-        `The deadline of ${drainSeconds} s has passed. ${lastLine} The remaining connections are dropped now.`,
+        `The deadline of ${drainSeconds} s has passed. ${unfinished} The remaining connections are dropped now.`,
       );
     }
+  }
+
+  /** Logs the progress to the operation whenever it changes. Returns its last line if the time runs out, or else null. */
+  private async follow(
+    operationId: string,
+    limitMs: number,
+    readProgress: () => Promise<{ line: string; isDone: boolean }>,
+  ): Promise<string | null> {
+    let lastLine = '';
+    const done = await this.pace.until(operationId, limitMs, POLL_MS, async () => {
+      const { line, isDone } = await readProgress();
+      if (line !== '' && line !== lastLine) await this.operations.log(operationId, line);
+      lastLine = line;
+      return isDone ? true : null;
+    });
+    return done === null ? lastLine : null;
   }
 }
