@@ -10,7 +10,7 @@ import { detachLoop, loopsOf, losetup, sizeImage } from './image-file.js';
 const MIB = 1024 ** 2;
 const runner = new SpawnRunner();
 
-/** The reader stands for udev, which opens a device after each change. */
+/** Creates a loop device and keeps it open, as udev does for a moment after each change. */
 async function attachWithReader() {
   const directory = await mkdtemp(join(tmpdir(), 'directorate-images-'));
   onTestFinished(() => rm(directory, { recursive: true }));

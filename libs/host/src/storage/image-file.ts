@@ -14,7 +14,7 @@ export const loopsOf = async (runner: CommandRunner, path: string): Promise<stri
 
 /**
  * The kernel detaches a loop device only when its last user closes it, and udev opens it after each change. Until then,
- * `losetup --nooverlap` would hand the device out again. A user that stays longer is left to the kernel.
+ * `losetup --nooverlap` would hand the device out again. So this waits, but not for ever.
  */
 export async function detachLoop(runner: CommandRunner, device: string): Promise<void> {
   const readBackingFile = (): Promise<string | null> =>

@@ -46,7 +46,7 @@ async function checkStoreModules({ modules }: Host): Promise<Finding[]> {
   ];
 }
 
-/** The agent stops an nginx that serves only Debian's default page. Each of its own servers has a unit. */
+/** The agent's own servers are not in the way, nor is an nginx with only Debian's default page, which it stops. */
 const isForeign = ({ unit, isFreshNginx }: PortHolder): boolean =>
   !isFreshNginx && unit?.startsWith('directorate-') !== true;
 
