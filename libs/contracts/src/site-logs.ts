@@ -36,6 +36,10 @@ export const dailyTraffic = z.object({
   requests: z.int().min(0),
   receivedBytes: z.int().min(0),
   sentBytes: z.int().min(0),
+  /** The requests that were passed to PHP or answered with a cached page, while the page cache was on. Since 0.4. */
+  pageRequests: z.int().min(0).optional(),
+  /** How many of `pageRequests` the cache answered. */
+  cacheHits: z.int().min(0).optional(),
 });
 export const siteTrafficAnswer = z.object({ cursor: line(100), totals: z.array(dailyTraffic).max(100_000) });
 

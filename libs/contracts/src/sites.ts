@@ -50,6 +50,19 @@ export const servedSite = z.object({
   hasShortTags: z.boolean().optional(),
   /** Whether nginx keeps frequently requested files open. */
   keepsFilesOpen: z.boolean().optional(),
+  /** Whether nginx stores the pages that the application allows it to store. Agents before release 0.4 ignore this. */
+  usesPageCache: z.boolean().optional(),
+  /** When the manager last purged the page cache. Pages that were stored earlier are no longer served. */
+  pagesPurgedAt: instant.optional(),
+  /** When the manager last restarted the site's PHP. Scripts that were compiled earlier are no longer run. */
+  phpRestartedAt: instant.optional(),
+  /**
+   * Whether PHP keeps running a script after a link in its path was changed, until it is restarted. That saves most
+   * requests to the NFS server. Links in the path of the document root are always followed.
+   */
+  cachesLinks: z.boolean().optional(),
+  /** The store that the site was on under release 0.3. Its applications may have saved paths with this name. */
+  formerStore: directoryName.optional(),
   /** The database service that `localhost` means for this site. Agents before release 0.3 ignore this field. */
   databaseServiceId: id.optional(),
   tls: z

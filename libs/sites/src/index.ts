@@ -22,6 +22,8 @@ export {
 } from './php-fpm.js';
 export {
   HEALTH_PATH,
+  PURGE_FILE_VARIABLE,
+  purgeFileOf,
   SITES_FOLDER,
   WEB_RUN_DIRECTORY,
   WEB_USER,

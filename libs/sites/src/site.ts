@@ -81,6 +81,13 @@ export interface WebPlaces {
   readonly proxyProtocol?: Pick<WebPlaces, 'http' | 'https'>;
 }
 
+/**
+ * The file with which a site purges its own page cache, by touching it. It exists while the site has the cache, and its
+ * path is in the environment variable `PURGE_FILE_VARIABLE` of everything that the site runs.
+ */
+export const purgeFileOf = ({ run }: Pick<WebPlaces, 'run'>, user: string): string => `${run}/purge/${user}`;
+export const PURGE_FILE_VARIABLE = 'DIRECTORATE_PURGE_FILE';
+
 /** Debian's user for web servers, as which the nginx workers run. */
 export const WEB_USER = 'www-data';
 /** The directory in which a node has the sites' home directories, as links into the stores. */
