@@ -326,3 +326,9 @@ export const SHUTDOWN_NOTICES = {
   appServer: 'this node is shutting down',
   smsGateway: 'This gateway is being taken out of service.',
 } as const;
+
+/**
+ * What the health page of an app server says with the status 503 while it cannot run sites, but still serves their
+ * cached pages. Directors keep such servers if no healthy one is left. They look for this text, so it must not change.
+ */
+export const CACHED_PAGES_NOTICE = 'this node serves only cached pages';
