@@ -95,6 +95,7 @@ import { Overlay1799400000000 } from './1799400000000-overlay.js';
 import { TrustedProxies1799600000000 } from './1799600000000-trusted-proxies.js';
 import { PublicAddresses1799600100000 } from './1799600100000-public-addresses.js';
 import { Firewall1799700000000 } from './1799700000000-firewall.js';
+import { PageCache1799800000000 } from './1799800000000-page-cache.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -195,4 +196,5 @@ export const MIGRATIONS = [
   TrustedProxies1799600000000,
   PublicAddresses1799600100000,
   Firewall1799700000000,
+  PageCache1799800000000,
 ];

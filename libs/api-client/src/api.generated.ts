@@ -8006,6 +8006,8 @@ export interface components {
             /** @description All limits, including those that have their default. */
             limits: components["schemas"]["SiteLimitsSpec"];
             keepsFilesOpen: boolean;
+            usesPageCache: boolean;
+            cachesLinks: boolean;
         };
         /** @enum {string} */
         SiteServingState: "serving" | "suspended" | "paused" | "failed" | "waiting" | "unknown";
@@ -8085,6 +8087,36 @@ export interface components {
             limitHits: components["schemas"]["LimitHitView"][];
             /** @description The app servers that do not enforce the limits on memory, CPU and processes. */
             unenforcedOn: components["schemas"]["UnenforcedLimitsView"][];
+            /**
+             * Format: date-time
+             * @description When the manager last restarted the site's PHP: on request, or after the site's data was replaced.
+             */
+            restartedAt: string | null;
+        };
+        /**
+         * @description `partial`: the cache is switched on, but only some app servers use it. `unused`: none of them does.
+         * @enum {string}
+         */
+        PageCacheState: "off" | "on" | "partial" | "unused";
+        PageCacheStatusView: {
+            /** @description `partial`: the cache is switched on, but only some app servers use it. `unused`: none of them does. */
+            state: components["schemas"]["PageCacheState"];
+            /** @description The requests for pages since the start of yesterday (UTC), while the cache was in use. Updated every minute. */
+            pageRequests: number;
+            /** @description How many of `pageRequests` the cache answered. */
+            cacheHits: number;
+            /**
+             * @description The hit rate: `cacheHits` as a percentage of `pageRequests`. Null if there were no requests.
+             * @example 93.4
+             */
+            hitPercent: number | null;
+            /** @description Why the state is `partial` or `unused`. Empty otherwise. */
+            reason: string;
+            /**
+             * Format: date-time
+             * @description When the manager last purged the cache. It does not learn of the purges that the site itself makes.
+             */
+            purgedAt: string | null;
         };
         /**
          * @description `off`: the manager orders no certificate. `waiting`: no name has a certificate yet. `partial`: some names have.
@@ -8185,6 +8217,7 @@ export interface components {
             copies: components["schemas"]["SiteCopyView"][];
             reason: string;
             php: components["schemas"]["SitePhpStatusView"];
+            pageCache: components["schemas"]["PageCacheStatusView"];
             automaticHttps: components["schemas"]["HttpsStatusView"];
             backup: components["schemas"]["SiteBackupStatusView"];
             /**
@@ -8293,6 +8326,18 @@ export interface components {
              * @default false
              */
             keepsFilesOpen?: boolean;
+            /**
+             * @description If true, the app servers cache the pages that the application allows them to cache. The cache is not used while
+             *     `usesApache` is true.
+             * @default false
+             */
+            usesPageCache?: boolean;
+            /**
+             * @description If true, PHP remembers where the symbolic links in a script's path lead, which is much faster on NFS. After a link
+             *     below the document root has changed, PHP must then be restarted. False for sites from before release 0.4.
+             * @default true
+             */
+            cachesLinks?: boolean;
             /**
              * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
              * @default null
@@ -8404,6 +8449,18 @@ export interface components {
              * @default false
              */
             keepsFilesOpen?: boolean;
+            /**
+             * @description If true, the app servers cache the pages that the application allows them to cache. The cache is not used while
+             *     `usesApache` is true.
+             * @default false
+             */
+            usesPageCache?: boolean;
+            /**
+             * @description If true, PHP remembers where the symbolic links in a script's path lead, which is much faster on NFS. After a link
+             *     below the document root has changed, PHP must then be restarted. False for sites from before release 0.4.
+             * @default true
+             */
+            cachesLinks?: boolean;
             /**
              * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
              * @default null
@@ -8525,6 +8582,10 @@ export interface components {
             /** @description With headers, and without the overhead of TLS and TCP. */
             receivedBytes: number;
             sentBytes: number;
+            /** @description The requests that PHP or the page cache answered, while the cache was in use. */
+            pageRequests: number;
+            /** @description How many of `pageRequests` the page cache answered. */
+            cacheHits: number;
         };
         SiteTrafficView: {
             /** @description Each of the last 31 days, oldest first. */
@@ -10251,6 +10312,11 @@ export interface components {
             adminEmail: string;
             /** @example a long password */
             adminPassword: string;
+            /**
+             * @description Becomes the site's `usesPageCache`, and stays so even if the installation fails.
+             * @default true
+             */
+            usesPageCache?: boolean;
             /** @description By default, the user with the name of the database. */
             databaseUser?: string;
             /** @description By default, the site's first domain. */

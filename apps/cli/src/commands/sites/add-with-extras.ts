@@ -4,13 +4,14 @@ import { type NewSiteBody, planSiteWithExtras, type SiteExtras } from '#libs/kin
 import { controlledQuery, type ControlledOptions, idempotent, reportChange } from '../../change.js';
 import { UsageError } from '../../exit-codes.js';
 import type { Session } from '../../session.js';
-import { generatePassword, installWordpress } from './wordpress/wordpress.js';
+import { cacheChoiceOf, generatePassword, installWordpress } from './wordpress/wordpress.js';
 import { listPublicAddresses } from './site-addresses.js';
 
 export interface WordpressOptions {
   /** The name of the archive. */
   readonly withWordpress?: string;
   readonly adminEmail?: string;
+  readonly pageCache?: boolean;
 }
 
 /** Creates a site together with a database or an upload account in one change, and prints their passwords. */
@@ -48,7 +49,13 @@ export async function addSiteWithExtras(
     await reportChange(session, answer, options);
     return;
   }
-  const installation = { source, adminEmail, database: database.name, databasePassword: database.password };
+  const installation = {
+    source,
+    adminEmail,
+    database: database.name,
+    databasePassword: database.password,
+    ...cacheChoiceOf(options.pageCache),
+  };
   try {
     await installWordpress(session, answer.object?.items[0]?.objectId ?? '', installation, options);
   } catch (error) {

@@ -209,6 +209,8 @@ const asSite = (command: Command): Command =>
       'cache open files for speed; safe only if files are replaced by renaming, as rsync does',
     )
     .option('--no-keep-files-open', 'open the file again for every request')
+    .option('--page-cache', 'cache the pages that the application allows to be cached (the default with WordPress)')
+    .option('--no-page-cache', 'run PHP for every page')
     .option('--certificate <file>', 'PEM file with the certificate and its chain')
     .option('--key <file>', 'PEM file with the private key')
     .option('--redirect', 'redirect HTTP to HTTPS')
@@ -234,6 +236,7 @@ function specOf(options: SiteOptions): Omit<Schemas['SiteSpecPatch'], 'domains'>
     ...(php === undefined ? {} : { php }),
     ...phpSpecOf(options),
     ...(options.keepFilesOpen === undefined ? {} : { keepsFilesOpen: options.keepFilesOpen }),
+    ...(options.pageCache === undefined ? {} : { usesPageCache: options.pageCache }),
     ...(options.automaticHttps === undefined ? {} : { automaticHttps: options.automaticHttps }),
     ...(description === undefined ? {} : { description }),
     ...(certificate === undefined

@@ -9,6 +9,8 @@ import { type CertificateRecord, usesAutomaticHttps } from '../../https/model/au
 import { siteHttpsStatusOf } from '../../https/model/https-status.js';
 import { readCertificateRecords, readThumbprint } from '../../https/model/read-certificates.js';
 import { SiteMoveRepository } from '../../storage/model/site-move.repository.js';
+import { findCacheSupport, toPageCacheStatus } from '../caches/page-cache-status.js';
+import { readCacheCounts } from '../model/cache-counts.js';
 import { PhpReports } from '../php/php-reports.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import { forecastOf } from '../../storage/stores/forecast.js';
@@ -92,6 +94,9 @@ export class SiteViews {
     );
     const siteIds = sites.map(({ id }) => id);
     const backups = groupBy(await readBackupTimes(this.transactor.reader, siteIds), ({ siteId }) => siteId);
+    const cacheSupport = findCacheSupport(machines);
+    const cachedIds = sites.filter(({ usesPageCache }) => usesPageCache).map(({ id }) => id);
+    const cacheCounts = await readCacheCounts(this.transactor.reader, cachedIds, this.clock.now());
     const hasAuthority = (await readThumbprint(this.transactor.reader)) !== null;
     const storeName = (id: string): string => stores.get(id)?.name ?? '';
     return sites.map((site) => {
@@ -124,6 +129,8 @@ export class SiteViews {
           limits: { ...DEFAULT_SITE_LIMITS, ...site.limits },
           state,
           keepsFilesOpen: site.keepsFilesOpen,
+          usesPageCache: site.usesPageCache,
+          cachesLinks: site.cachesLinks,
           certificate:
             certificate === null
               ? null
@@ -136,7 +143,8 @@ export class SiteViews {
           addresses: book.listPair(virtualIp),
           publicAddresses: book.listPublished(virtualIp),
           nodes: [...condition.nodes],
-          php: phpReports.readStatus(id),
+          php: { ...phpReports.readStatus(id), restartedAt: site.phpRestartedAt },
+          pageCache: toPageCacheStatus(site, cacheSupport, cacheCounts.get(id)),
           usedBytes,
           usedFiles,
           archivedAt,

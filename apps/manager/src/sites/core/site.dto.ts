@@ -31,6 +31,7 @@ import { HttpsStatusView } from '../../https/model/https-status.dto.js';
 import { MOVE_PHASES, type MovePhase } from '../../storage/model/site-move.js';
 import { IsDocumentRoot, SiteLimitsSpec, SitePhpSettings, SitePhpStatusView } from '../php/site-php.dto.js';
 import { StoreForecastView } from '../../storage/stores/store.dto.js';
+import { PageCacheStatusView } from '../caches/page-cache.dto.js';
 import { SiteBackupStatusView } from './backup-times.dto.js';
 
 const DOMAINS_MAX = 100;
@@ -133,6 +134,24 @@ export class SiteSettings {
   @Optional()
   @IsBoolean()
   keepsFilesOpen?: boolean;
+
+  /**
+   * If true, the app servers cache the pages that the application allows them to cache. The cache is not used while
+   * `usesApache` is true.
+   */
+  @ApiPropertyOptional({ default: false })
+  @Optional()
+  @IsBoolean()
+  usesPageCache?: boolean;
+
+  /**
+   * If true, PHP remembers where the symbolic links in a script's path lead, which is much faster on NFS. After a link
+   * below the document root has changed, PHP must then be restarted. False for sites from before release 0.4.
+   */
+  @ApiPropertyOptional({ default: true })
+  @Optional()
+  @IsBoolean()
+  cachesLinks?: boolean;
 
   /** An uploaded TLS certificate, which takes precedence over `automaticHttps`. */
   @ApiPropertyOptional({ type: SiteCertificateSpec, nullable: true, default: null })
@@ -275,6 +294,10 @@ export class SiteSpecView {
 
   keepsFilesOpen!: boolean;
 
+  usesPageCache!: boolean;
+
+  cachesLinks!: boolean;
+
   @ApiProperty({ type: SiteCertificateView, nullable: true })
   certificate!: SiteCertificateView | null;
 
@@ -376,6 +399,8 @@ export class SiteStatusView {
   nodes!: SiteNodeView[];
 
   php!: SitePhpStatusView;
+
+  pageCache!: PageCacheStatusView;
 
   /** The certificate in use, whether uploaded or automatic. */
   @ApiProperty({ type: CertificateStatusView, nullable: true })

@@ -23,6 +23,7 @@ import type { OperationSubject } from '../../records/operations/operation.js';
 import { assertServable, DEFAULT_PHP_COLUMNS, mergePhpSpec } from '../php/php-spec.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import { StoreUsage } from '../../storage/stores/store-usage.js';
+import { UNUSED_WITH_APACHE } from '../caches/page-cache-status.js';
 import { uncovered } from './certificate.js';
 import { assertNotStoppedByOperator, assertNoSharedSettings, changeState } from './granted-change.js';
 import { assertMayAddDomains, assertMayRestoreDomains, listDomainsAround } from './granted-domains.js';
@@ -66,6 +67,8 @@ const subjectOf = ({ id, name }: SiteEntity): OperationSubject => ({ type: 'site
 
 const listServedDomains = ({ state, domains }: SiteEntity): string[] => (state === 'archived' ? [] : [...domains]);
 
+const hasUnusedCache = ({ usesPageCache, usesApache }: SiteEntity): boolean => usesPageCache && usesApache;
+
 const mark = (secret: string | null): string | null =>
   // released-wording: the audit log stores this form.
   secret === null ? null : `sealed ${createHash('sha256').update(secret).digest('hex').slice(0, 8)}`;
@@ -90,6 +93,8 @@ function audited(site: SiteEntity): object {
     state,
     stoppedByGrant: site.stoppedByGrant,
     keepsFilesOpen: site.keepsFilesOpen,
+    usesPageCache: site.usesPageCache,
+    cachesLinks: site.cachesLinks,
     certificate: site.certificate,
     certificateKey: mark(site.certificateKey),
     redirectsToHttps: site.redirectsToHttps,
@@ -278,7 +283,8 @@ export class SitesService {
       await assertServable({ tx, reports: this.reports }, DEFAULT_PHP_COLUMNS, spec, at(index));
     const sites = await this.rows.add(tx, inputs, at, id);
     await assertNoNestedMailDomain(tx, sites.flatMap(listServedDomains));
-    return { sites, advice: await this.adviceFor(tx, actor, terms, sites) };
+    const advice = await this.adviceFor(tx, actor, terms, sites);
+    return { sites, advice: sites.some(hasUnusedCache) ? [...advice, UNUSED_WITH_APACHE] : advice };
   }
 
   private async adviceFor(
@@ -309,6 +315,7 @@ export class SitesService {
         const site = await lock(tx, id, precondition);
         const before = audited(site);
         const place = placeOf(site);
+        const hadUnusedCache = hasUnusedCache(site);
         const formerDomains = listServedDomains(site);
         await apply(tx, site);
         const object = await tx.save(site);
@@ -317,6 +324,7 @@ export class SitesService {
         // An admin may have removed the virtual service on purpose, so only create one if the virtual IP or certificate
         // changed, or the site was restored.
         const advice = placeOf(object) === place ? [] : await this.adviceFor(tx, actor, terms, [object]);
+        if (hasUnusedCache(object) && !hadUnusedCache) advice.push(UNUSED_WITH_APACHE);
         return { subject: subjectOf(object), before, after: audited(object), object: advised(object, advice) };
       },
     };
@@ -350,6 +358,8 @@ export class SitesService {
     await assertServable({ tx, reports: this.reports }, site, spec, '');
     Object.assign(site, mergePhpSpec(site, spec));
     site.keepsFilesOpen = spec.keepsFilesOpen ?? site.keepsFilesOpen;
+    site.usesPageCache = spec.usesPageCache ?? site.usesPageCache;
+    site.cachesLinks = spec.cachesLinks ?? site.cachesLinks;
     if (spec.state !== undefined) changeState(actor, site, spec.state);
   }
 }

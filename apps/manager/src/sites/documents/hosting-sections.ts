@@ -345,12 +345,25 @@ function servedSite(site: DocumentSite, state: ServedSite['state'], store: strin
     ...(Object.keys(site.limits).length === 0 ? {} : { limits: site.limits }),
     ...(isOutside ? { isOutside } : {}),
     ...(site.keepsFilesOpen ? { keepsFilesOpen: true } : {}),
+    ...cacheFieldsOf(site),
     tls: isSecure
       ? { certificatePem: certificate, keyPem: certificateKey, redirect: site.redirectsToHttps }
       : (site.ownedFields?.tls ?? null),
   };
   servedEntries.set(site, entry);
   return entry;
+}
+
+function cacheFieldsOf(site: DocumentSite): Partial<ServedSite> {
+  const { formerStore, pagesPurgedAt, phpRestartedAt } = site;
+  return {
+    // A cached page would skip the address rules in the site's .htaccess files.
+    ...(site.usesPageCache && !site.usesApache ? { usesPageCache: true } : {}),
+    ...(site.cachesLinks ? { cachesLinks: true } : {}),
+    ...(formerStore ? { formerStore } : {}),
+    ...(pagesPurgedAt ? { pagesPurgedAt: pagesPurgedAt.toISOString() } : {}),
+    ...(phpRestartedAt ? { phpRestartedAt: phpRestartedAt.toISOString() } : {}),
+  };
 }
 
 const answeringEntries = new WeakMap<ServedSite, ServedSite>();

@@ -79,6 +79,14 @@ export class TrafficPeriodView {
 
   @ApiProperty({ type: 'integer' })
   sentBytes!: number;
+
+  /** The requests that PHP or the page cache answered, while the cache was in use. */
+  @ApiProperty({ type: 'integer' })
+  pageRequests!: number;
+
+  /** How many of `pageRequests` the page cache answered. */
+  @ApiProperty({ type: 'integer' })
+  cacheHits!: number;
 }
 
 export class SiteTrafficView {

@@ -9,7 +9,8 @@ const MONTHS_SHOWN = 24;
 const DAYS_KEPT = 2 * DAYS_SHOWN;
 
 const SUMS = `coalesce(sum(requests), 0)::float8 AS requests, coalesce(sum(received_bytes), 0)::float8 AS "receivedBytes",
-  coalesce(sum(sent_bytes), 0)::float8 AS "sentBytes"`;
+  coalesce(sum(sent_bytes), 0)::float8 AS "sentBytes", coalesce(sum(page_requests), 0)::float8 AS "pageRequests",
+  coalesce(sum(cache_hits), 0)::float8 AS "cacheHits"`;
 
 const dayOf = (now: Date): string => now.toISOString().slice(0, 10);
 
@@ -22,12 +23,15 @@ export async function storeTraffic(
 ): Promise<void> {
   if (totals.length === 0) return;
   await tx.query(
-    `INSERT INTO site_traffic AS t (site_id, day, node_id, requests, received_bytes, sent_bytes)
-     SELECT DISTINCT ON (site.id, n.day) site.id, n.day, $1, n.requests, n."receivedBytes", n."sentBytes"
-     FROM jsonb_to_recordset($2) n ("siteId" char(26), day date, requests bigint, "receivedBytes" bigint, "sentBytes" bigint)
+    `INSERT INTO site_traffic AS t (site_id, day, node_id, requests, received_bytes, sent_bytes, page_requests, cache_hits)
+     SELECT DISTINCT ON (site.id, n.day) site.id, n.day, $1, n.requests, n."receivedBytes", n."sentBytes",
+       coalesce(n."pageRequests", 0), least(coalesce(n."cacheHits", 0), coalesce(n."pageRequests", 0))
+     FROM jsonb_to_recordset($2) n ("siteId" char(26), day date, requests bigint, "receivedBytes" bigint, "sentBytes" bigint,
+       "pageRequests" bigint, "cacheHits" bigint)
      JOIN site ON site.id = n."siteId" WHERE n.day BETWEEN $3::date - ${DAYS_SHOWN} AND $3::date + 1
      ON CONFLICT (site_id, day, node_id) DO UPDATE
-     SET requests = excluded.requests, received_bytes = excluded.received_bytes, sent_bytes = excluded.sent_bytes
+     SET requests = excluded.requests, received_bytes = excluded.received_bytes, sent_bytes = excluded.sent_bytes,
+       page_requests = greatest(t.page_requests, excluded.page_requests), cache_hits = greatest(t.cache_hits, excluded.cache_hits)
      WHERE excluded.requests > t.requests`,
     [nodeId, JSON.stringify(totals), dayOf(now)],
   );
@@ -36,11 +40,13 @@ export async function storeTraffic(
 export async function mergeOldDays(tx: EntityManager, now: Date): Promise<void> {
   await tx.query(
     `WITH old AS (DELETE FROM site_traffic WHERE node_id <> '' AND day < $1::date - ${DAYS_KEPT} RETURNING *)
-     INSERT INTO site_traffic AS t (site_id, day, node_id, requests, received_bytes, sent_bytes)
-     SELECT site_id, date_trunc('month', day::timestamp), '', sum(requests), sum(received_bytes), sum(sent_bytes)
+     INSERT INTO site_traffic AS t (site_id, day, node_id, requests, received_bytes, sent_bytes, page_requests, cache_hits)
+     SELECT site_id, date_trunc('month', day::timestamp), '', sum(requests), sum(received_bytes), sum(sent_bytes),
+       sum(page_requests), sum(cache_hits)
      FROM old GROUP BY 1, 2
      ON CONFLICT (site_id, day, node_id) DO UPDATE SET requests = t.requests + excluded.requests,
-       received_bytes = t.received_bytes + excluded.received_bytes, sent_bytes = t.sent_bytes + excluded.sent_bytes`,
+       received_bytes = t.received_bytes + excluded.received_bytes, sent_bytes = t.sent_bytes + excluded.sent_bytes,
+       page_requests = t.page_requests + excluded.page_requests, cache_hits = t.cache_hits + excluded.cache_hits`,
     [dayOf(now)],
   );
 }

@@ -56,6 +56,25 @@ export class SiteEntity extends TaggedEntity {
   @Column('boolean', { default: false })
   keepsFilesOpen!: boolean;
 
+  /** The owner's choice. The nodes do not use the cache while the site uses Apache. */
+  @Column('boolean', { default: false })
+  usesPageCache!: boolean;
+
+  /** False for sites from before release 0.4, whose deployments may rely on PHP following a changed link. */
+  @Column('boolean', { default: false })
+  cachesLinks!: boolean;
+
+  /** The name of the store that the site was on at the upgrade to release 0.4. It never changes. Null for newer sites. */
+  @Column('text', { nullable: true })
+  formerStore!: string | null;
+
+  /** This time and `phpRestartedAt` only increase, and are not part of the configuration's revisions. */
+  @Column('timestamptz', { nullable: true })
+  pagesPurgedAt!: Date | null;
+
+  @Column('timestamptz', { nullable: true })
+  phpRestartedAt!: Date | null;
+
   /** In PEM format: the site's certificate first, then the intermediate certificates. */
   @Column('text', { nullable: true })
   certificate!: string | null;

@@ -38,7 +38,7 @@ export class PhpReports {
     this.hits = groupBy(hits, ({ siteId }) => siteId);
   }
 
-  readStatus(siteId: string): SitePhpStatusView {
+  readStatus(siteId: string): Omit<SitePhpStatusView, 'restartedAt'> {
     const limitHits = (this.hits.get(siteId) ?? []).map(({ limit, node, at }) => ({ limit, node, at }));
     return { versions: this.versions, limitHits, unenforcedOn: this.unenforcedOn };
   }

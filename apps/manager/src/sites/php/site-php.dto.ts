@@ -136,4 +136,7 @@ export class SitePhpStatusView {
   /** The app servers that do not enforce the limits on memory, CPU and processes. */
   @ApiProperty({ type: [UnenforcedLimitsView] })
   unenforcedOn!: UnenforcedLimitsView[];
+
+  /** When the manager last restarted the site's PHP: on request, or after the site's data was replaced. */
+  restartedAt!: Date | null;
 }

@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsEmail, IsNotEmpty, IsString, Matches, MaxLength } from 'class-validator';
+import { IsBoolean, IsEmail, IsNotEmpty, IsString, Matches, MaxLength } from 'class-validator';
 import { IMPORT_SOURCE } from '#libs/contracts';
 import { IsLine, Optional } from '../../platform/http/bodies/text.js';
 
@@ -47,4 +47,10 @@ export class InstallWordpress {
   @Matches(/^\S.{10,198}\S$/, { message: 'must have 12 to 200 characters, without a space at either end' })
   @IsLine(200)
   adminPassword!: string;
+
+  /** Becomes the site's `usesPageCache`, and stays so even if the installation fails. */
+  @ApiPropertyOptional({ default: true })
+  @Optional()
+  @IsBoolean()
+  usesPageCache?: boolean;
 }

@@ -15,10 +15,12 @@ import { SiteViews } from '../core/site-views.js';
 import { SitesService } from '../core/sites.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
+import type { Precondition } from '../../platform/http/headers/etag.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { InstallWordpress } from './wordpress.dto.js';
 
 const PATIENCE_MS = 30_000;
+const ANY: Precondition = { kind: 'any' };
 /** WordPress would otherwise start its scheduled tasks from page views, and two nodes would run some of them twice. */
 const CRON_JOB = { name: 'wp-cron', spec: { schedule: '*/5 * * * *', command: 'php html/wp-cron.php' } };
 
@@ -46,12 +48,14 @@ export class WordpressInstallations {
     const payload = await this.buildOrder(site, input);
     const node = await this.findNodeWith(actor, input.source);
     const [action, subject] = ['site.install-wordpress', { type: 'site', id: siteId, name: site.name }];
-    const after = { source: input.source, database: input.database };
+    const { usesPageCache = true } = input;
+    const after = { source: input.source, database: input.database, usesPageCache };
     // This runs under the lock, because the job of a failed installation may be removed at any moment.
-    const work: Change<unknown>['work'] = async (tx) => {
+    const work: Change<SiteEntity>['work'] = async (tx) => {
       if (!(await tx.existsBy(SiteObjectEntity, { siteId, kind: 'cron-job', name: CRON_JOB.name })))
         await this.cronJobs.creation(actor, { site: siteId, ...CRON_JOB }, { dryRun }).work(tx);
-      return { subject, before: null, after, object: site };
+      const switching = this.sites.modification(actor, siteId, { spec: { usesPageCache } }, ANY, { dryRun });
+      return { subject, before: null, after, object: (await switching.work(tx)).object.site };
     };
     const result = await this.changes.applyAll({
       actor,
@@ -78,7 +82,7 @@ export class WordpressInstallations {
         return 1;
       },
     });
-    return { ...result, object: site };
+    return { ...result, object: result.objects[0] ?? site };
   }
 
   private async buildOrder(site: SiteEntity, input: InstallWordpress): Promise<WordpressInstallation> {

@@ -19,6 +19,7 @@ export interface PhpOptions {
   readonly phpSessions?: Setting<number>;
   readonly phpErrors?: boolean;
   readonly phpOpenBasedir?: boolean;
+  readonly phpLinkCache?: boolean;
   readonly maxMemory?: number;
   readonly maxCpu?: number;
   readonly maxProcesses?: number;
@@ -49,6 +50,11 @@ export const withPhpFlags = (command: Command): Command =>
     .option('--no-php-errors', 'hide PHP errors from visitors')
     .option('--php-open-basedir', "limit PHP's file functions to the site's directory (the default)")
     .option('--no-php-open-basedir', 'rely on file permissions alone, which is faster')
+    .option(
+      '--php-link-cache',
+      'let PHP remember where symbolic links lead, which is faster (the default for new sites)',
+    )
+    .option('--no-php-link-cache', 'make PHP follow a changed symbolic link without a restart')
     .option('--max-memory <size>', 'memory of PHP and cron jobs on each node, such as 1G', megabytes)
     .option('--max-cpu <percent>', 'CPU time on each node; 100 is one core, 0 is no limit', wholeNumber)
     .option('--max-processes <count>', 'processes on each node', wholeNumber)
@@ -64,10 +70,11 @@ function groupOf(name: string, values: Record<string, unknown>): object {
 
 export function phpSpecOf(
   options: PhpOptions,
-): Pick<Schemas['SiteSpecPatch'], 'documentRoot' | 'usesApache' | 'phpSettings' | 'limits'> {
-  const { documentRoot, apache } = options;
+): Pick<Schemas['SiteSpecPatch'], 'documentRoot' | 'usesApache' | 'cachesLinks' | 'phpSettings' | 'limits'> {
+  const { documentRoot, apache, phpLinkCache } = options;
   return {
     ...(apache === undefined ? {} : { usesApache: apache }),
+    ...(phpLinkCache === undefined ? {} : { cachesLinks: phpLinkCache }),
     ...(documentRoot === undefined ? {} : { documentRoot: documentRoot.replace(/^\.$|(?<=.)\/$/, '') }),
     ...groupOf('phpSettings', {
       version: options.phpVersion,

@@ -10,9 +10,14 @@ import { siteOf } from '../lookup/find-site.js';
 const PASSWORD_BYTES = 18;
 
 type Installation = Omit<Schemas['InstallWordpress'], 'adminPassword'>;
-type InstallOptions = Omit<Installation, 'source' | 'databasePassword'> & ChangeOptions;
+type InstallOptions = Omit<Installation, 'source' | 'databasePassword' | 'usesPageCache'> &
+  ChangeOptions & { readonly pageCache?: boolean };
 
 export const generatePassword = (): string => randomBytes(PASSWORD_BYTES).toString('base64url');
+
+/** The default is left out, because an earlier manager would refuse the field. */
+export const cacheChoiceOf = (pageCache: boolean | undefined): Pick<Installation, 'usesPageCache'> =>
+  pageCache === false ? { usesPageCache: false } : {};
 
 /** Starts the installation, and prints the password that it generates for the admin of WordPress. */
 export async function installWordpress(
@@ -41,17 +46,19 @@ export function addWordpress(noun: Command, sessionOf: SessionOf, prompt: Prompt
     .requiredOption('--admin-email <address>', 'mail address of the admin of WordPress')
     .option('--admin-name <name>', 'login name of the admin of WordPress (default: admin)')
     .option('--title <text>', "title of the blog (default: the site's domain)")
+    .option('--no-page-cache', 'turn the page cache off instead of on')
     .action(
       async (
         name: string,
         source: string,
-        { wait = false, dryRun = false, ...fields }: InstallOptions,
+        { wait = false, dryRun = false, pageCache, ...fields }: InstallOptions,
         command: Command,
       ) => {
         const session = sessionOf(command);
         const { id } = (await siteOf(session, name)).body;
         const databasePassword = await prompt.secret('Database password: ');
-        await installWordpress(session, id, { ...fields, source, databasePassword }, { wait, dryRun });
+        const installation = { ...fields, ...cacheChoiceOf(pageCache), source, databasePassword };
+        await installWordpress(session, id, installation, { wait, dryRun });
       },
     );
 }
