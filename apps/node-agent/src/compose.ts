@@ -74,7 +74,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
   const mail = mailFeature(context, storage.exports.states, {
     isRoleAddress: (address): boolean => redundancy.exports.gate.isGuarded(address),
   });
-  const sites = await sitesFeature(context, storage.exports.states);
+  const sites = await sitesFeature(context, storage.exports);
   const siteLogs = siteLogsFeature(context);
   const catalogue = servicesFeature(context, { byRole: (name) => redundancy.exports.identities.wants(name) });
   const redundancy = redundancyFeature(context, {

@@ -89,6 +89,8 @@ export const observedPhp = z.object({
   extensions: z.record(phpVersion, z.array(line(40)).max(MAX_PHP_EXTENSIONS)).optional(),
   /** Why the limits on memory, CPU and processes are not enforced. Null if they are, or if no site needs them. */
   unenforcedBecause: line(300).nullable(),
+  /** Why sites run without a sandbox. Null if they have one. Absent before release 0.4, which had none. */
+  unsandboxedBecause: line(300).nullable().optional(),
   /** When sites last reached their limits, within the last day. */
   hits: z.array(limitHit).max(MAX_LIMIT_HITS),
   /** Why sites cannot send mail through the relay. Absent if nothing is known to be wrong. */

@@ -67,6 +67,17 @@ export { type CgroupCounters, type CgroupLimits, type CgroupPort, inCgroups } fr
 export { REMOVE_MAILDIR_TWINS_SCRIPT } from './sites/maildir-twins.js';
 export { type FoundHtaccessFiles, readHtaccessFiles } from './sites/htaccess-files.js';
 export { PREPEND_SCRIPT, SCAN_PAGES_SCRIPT } from './sites/page-scripts.js';
+export type { SandboxPort } from './sandbox/linux-sandboxes.js';
+export { NODE_SBIN } from './sandbox/node-view.js';
+export {
+  ENTER_SANDBOX_SCRIPT,
+  inSandbox,
+  renderSandboxDescription,
+  type SandboxDescription,
+  sandboxEntryOf,
+  SCRIPT_CACHE,
+  SITE_FILES,
+} from './sandbox/sandbox-description.js';
 export { LinuxSites } from './sites/linux-sites.js';
 export type { Accounts, OwnedDirectory, PortHolder, SitePort, UserProcess, WebPrograms } from './sites/site-port.js';
 export type {

@@ -14,6 +14,7 @@ export {
 export { renderNginx } from './nginx.js';
 export {
   apacheNameOf,
+  MAIL_REFUSAL,
   mailDirectoryOf,
   PHP_GRACE_SECONDS,
   poolsDirectoryOf,
@@ -24,7 +25,10 @@ export {
   HEALTH_PATH,
   PURGE_FILE_VARIABLE,
   purgeFileOf,
+  sandboxDirectoryOf,
+  scriptCacheDirectoryOf,
   SITES_FOLDER,
+  WEB_CACHE_DIRECTORY,
   WEB_RUN_DIRECTORY,
   WEB_USER,
   type PhpPool,

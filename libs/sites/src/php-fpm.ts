@@ -19,6 +19,9 @@ export const mailDirectoryOf = ({ run }: Pick<WebPlaces, 'run'>): string => `${r
 export const sendmailCommandOf = (places: WebPlaces): string =>
   `/usr/bin/perl ${word(mailDirectoryOf(places))}/sendmail.pl -t -i`;
 
+/** The shell command that stands in for sendmail while sites cannot send mail. */
+export const MAIL_REFUSAL = 'echo This cluster has neither a mail relay nor a mail service. >&2 && false';
+
 /**
  * Renders the configuration of one site's PHP-FPM. It names no user and no log, because the launcher starts the master
  * as the site's user, with the socket and the log already open.
@@ -93,8 +96,7 @@ const renderDatabaseSocket = (path: string | undefined): string =>
  * makes it exit at once. That is not enough for `mail()`, which takes this exit status for success.
  */
 function renderMailSettings({ usesMailRelay, hasPostfix }: PhpPool, places: WebPlaces): string {
-  const refusal = 'echo This cluster has neither a mail relay nor a mail service. >&2 && false';
-  const sendmail = `php_admin_value[sendmail_path] = "${usesMailRelay === true ? sendmailCommandOf(places) : refusal}"\n`;
+  const sendmail = `php_admin_value[sendmail_path] = "${usesMailRelay === true ? sendmailCommandOf(places) : MAIL_REFUSAL}"\n`;
   if (hasPostfix === true) return `${sendmail}env[MAIL_CONFIG] = /sites-cannot-use-postfix\n`;
   return usesMailRelay === true ? sendmail : '';
 }

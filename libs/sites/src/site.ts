@@ -72,6 +72,8 @@ export interface WebPlaces {
   readonly state: string;
   /** The directory for sockets, certificates and the health file. The nginx workers read it. */
   readonly run: string;
+  /** The directory for caches on the local disk, which all users can pass through. The default is below `run`. */
+  readonly cache?: string;
   /** The directory with a link for each site. */
   readonly www: string;
   /** In the form of nginx's `listen`: `80`, `[::]:80`, `127.0.0.1:8080`. */
@@ -88,12 +90,19 @@ export interface WebPlaces {
 export const purgeFileOf = ({ run }: Pick<WebPlaces, 'run'>, user: string): string => `${run}/purge/${user}`;
 export const PURGE_FILE_VARIABLE = 'DIRECTORATE_PURGE_FILE';
 
+/** The directory with the entry program of the sandboxes, and their descriptions. */
+export const sandboxDirectoryOf = ({ run }: Pick<WebPlaces, 'run'>): string => `${run}/sandbox`;
+/** The directory with the files of each site's OPcache. */
+export const scriptCacheDirectoryOf = ({ run, cache = run }: WebPlaces): string => `${cache}/php-scripts`;
+
 /** Debian's user for web servers, as which the nginx workers run. */
 export const WEB_USER = 'www-data';
 /** The directory in which a node has the sites' home directories, as links into the stores. */
 export const SITES_FOLDER = '/srv/www';
 /** `WebPlaces.run` on a node. */
 export const WEB_RUN_DIRECTORY = '/run/directorate-web';
+/** `WebPlaces.cache` on a node. */
+export const WEB_CACHE_DIRECTORY = '/var/cache/directorate-web';
 /** The largest upload of a site that has not chosen a limit. */
 export const DEFAULT_UPLOAD_MEGABYTES = 128;
 export const HEALTH_PATH = '/.well-known/directorate/health';

@@ -1,9 +1,10 @@
 import { PROXY_PROTOCOL_PORTS } from '#libs/contracts';
-import { BackgroundProcesses } from '#libs/host';
+import { BackgroundProcesses, type CommandLine } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
-import { poolsDirectoryOf, SITES_FOLDER, WEB_RUN_DIRECTORY, type WebPlaces } from '#libs/sites';
+import { poolsDirectoryOf, SITES_FOLDER, WEB_CACHE_DIRECTORY, WEB_RUN_DIRECTORY, type WebPlaces } from '#libs/sites';
 import type { FeatureContext } from '../context.js';
 import type { Feature } from '../feature.js';
+import type { Storage } from '../storage/compose-storage.js';
 import type { StoreStates } from '../storage/store-states.js';
 import { listNeedsOfSites, listUsualNeeds } from './site-packages.js';
 import { SiteRecords } from './site-records.js';
@@ -18,8 +19,12 @@ const OWN_CERTIFICATE_DAYS = 3650;
  * Serves the cluster's sites on this node. It declares no `programs`, because its part restarts an updated nginx or
  * PHP-FPM while it applies the configuration.
  */
-export async function sitesFeature(context: FeatureContext, stores: StoreStates) {
-  const part = await createSitesPart(context, stores);
+export async function sitesFeature(context: FeatureContext, storage: Pick<Storage, 'states' | 'addMountListener'>) {
+  const part = await createSitesPart(context, storage.states);
+  storage.addMountListener({
+    // A sandbox notices a new mount itself. Ended earlier, it would start again on the old one.
+    beforeUnmount: (store, willReturn) => (willReturn ? Promise.resolve() : part.sandboxes.endOn(store)),
+  });
   const findNewestPhp = async (): Promise<string | undefined> =>
     [...(await context.host.sites.programs()).phpFpm.keys()].at(-1);
   let stopping: Promise<void> | undefined;
@@ -38,6 +43,8 @@ export async function sitesFeature(context: FeatureContext, stores: StoreStates)
       document?.sections?.sites === undefined ? {} : withPhpExtensions(part.report()),
     exports: {
       cgroupFilesOf: (user: string) => part.cgroupFilesOf(user),
+      inSandbox: (user: string, command: CommandLine) => part.sandboxes.wrap(user, command),
+      hasSandboxes: () => part.sandboxes.isAvailable,
       restartPhp: () => part.restartPhp(),
       drainAfterStoreMove: () => part.drainAfterStoreMove(context.document()),
       stopServersOnce,
@@ -58,6 +65,7 @@ async function createSitesPart(context: FeatureContext, stores: StoreStates): Pr
   const places: WebPlaces = {
     state: directory.pathOf('web'),
     run: WEB_RUN_DIRECTORY,
+    cache: WEB_CACHE_DIRECTORY,
     www: SITES_FOLDER,
     http: listen(80),
     https: listen(443),

@@ -30,6 +30,7 @@ import { describeMissingProgram, findPhpProgram, lacksPhp } from './php/php-vers
 import { ResourceLimits } from './php/resource-limits.js';
 import { PhpSocketLinks } from './php-socket-links.js';
 import { ProxyPorts } from './proxy-ports.js';
+import { Sandboxes } from './sandbox/sandboxes.js';
 import { planSites, type PlannedStep, type SitePlan } from './site-plan.js';
 import type { SiteRecords } from './site-records.js';
 import { SiteReports } from './site-reports.js';
@@ -102,6 +103,7 @@ interface LastCheck {
 export class SitesPart implements MachinePart {
   readonly id = 'sites';
   readonly name = 'sites';
+  readonly sandboxes: Sandboxes;
   private readonly certificates: CertificateFiles;
   private readonly health: HealthFile;
   private readonly peers: PeerHealth;
@@ -138,6 +140,7 @@ export class SitesPart implements MachinePart {
       `directorate-sites-${createHash('sha256').update(places.state).digest('hex').slice(0, 8)}`,
     );
     this.limits = new ResourceLimits(cgroups, port, phpLogDirectoryOf(places), clock);
+    this.sandboxes = new Sandboxes({ ...options, cgroupFilesOf: (user) => this.cgroupFilesOf(user) });
     const directory = new StateDirectory(places.state);
     this.htaccess = new HtaccessWatch({ port, directory, www: places.www, clock, log: options.log });
     this.apacheSecrets = new ApacheSecrets(port, places, options.ownCertificate);
@@ -161,7 +164,7 @@ export class SitesPart implements MachinePart {
     const mail = mailProblem === null ? {} : { mailProblem };
     return {
       ...this.reports.report(),
-      ...(versions === null ? {} : { php: { versions, ...this.limits.report(), ...mail } }),
+      ...(versions === null ? {} : { php: { versions, ...this.limits.report(), ...this.sandboxes.report(), ...mail } }),
     };
   }
 
@@ -215,6 +218,7 @@ export class SitesPart implements MachinePart {
     const { clock, servers } = this.options;
     await this.limits.sample();
     await this.mail.sample();
+    await this.sandboxes.refresh();
     const troubles = this.troublesOf(sites.served);
     const awaited = new Set([...troubles.keys()].filter((store) => this.options.stores.isAwaited(store)));
     const wantsVisitors = this.peers.isAsGoodAsPeers(sites, troubles.size) || troubles.size === 0;
@@ -286,6 +290,12 @@ export class SitesPart implements MachinePart {
     const readable = reachable.filter(({ id, state }) => state === 'active' && !faults.has(id));
     await this.htaccess.setSites(served, readable);
     if (served.some(({ usesApache }) => usesApache === true)) await this.apacheSecrets.prepare();
+    const limitFaults = await this.limits.apply(served);
+    await this.sandboxes.apply(
+      served.filter(({ id }) => !plan.faults.has(id)),
+      programs,
+      mailRelay !== undefined,
+    );
     const { apache } = programs;
     const web = webOfSites(served, {
       apacheOf: ({ id, usesApache }) =>
@@ -300,7 +310,6 @@ export class SitesPart implements MachinePart {
       // The health page fails for an awaited store too, so that visitors go to the nodes that reach it.
       troubleWith: (store) => (awaited.has(store) ? null : (troubles.get(store) ?? null)),
     });
-    const limitFaults = await this.limits.apply(served);
     const mailFailures = await this.mail.apply(mailRelay, served, programs);
     await this.options.waitingRoom.open(web.waiting, (user) => ({
       uid: accounts.users.get(WEB_USER) ?? 0,
@@ -468,6 +477,7 @@ export class SitesPart implements MachinePart {
       await this.steps.applyAll((await this.plan([], await port.accounts())).removals, steps);
       await this.certificates.clear();
       await this.pools.keep(new Set());
+      await this.sandboxes.clear();
       await this.limits.apply([]);
       if (managed.hasEndedNginx) {
         await port.setPackagedNginx(true);

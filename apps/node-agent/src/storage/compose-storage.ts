@@ -11,6 +11,7 @@ import { Arrivals } from './copies/arrivals.js';
 import { CopiesPart } from './copies/copies.part.js';
 import { connectToReceiver } from './copies/copy-connection.js';
 import { ExternalQuotaLoop } from './external-quota-loop.js';
+import { MountEvents, type MountListener } from './mount-events.js';
 import { MountWatch } from './mount-watch.js';
 import { MountsPart } from './mounts.part.js';
 import { unmountOwnExport } from './own-export.js';
@@ -52,6 +53,8 @@ export interface Storage {
   readonly driver: RoleDriver;
   /** Lists the stores that this node hosts and that are ready for use. */
   listReady(): readonly KeptStore[];
+  /** Registers a feature that has to know when a store is unmounted or mounted. */
+  addMountListener(listener: MountListener): void;
   load(): Promise<void>;
   start(): void;
   stop(): Promise<void>;
@@ -115,7 +118,8 @@ export function composeStorage(context: StorageContext): Storage {
     connect: (copyId, to) => connectToReceiver(copyId, to, context.member()),
   });
   const quotas = new ExternalQuotaLoop(context);
-  const mounts = new MountsPart({ mounts: host.mounts, folder, seen, watch, clock });
+  const events = new MountEvents(host.mounts, log);
+  const mounts = new MountsPart({ mounts: host.mounts, events, folder, seen, watch, clock });
   const completeReport = (store: ObservedStore): ObservedStore => {
     const backups = context.backups();
     return {
@@ -134,6 +138,7 @@ export function composeStorage(context: StorageContext): Storage {
     arrivals,
     listReady: () => stores.ready(),
     states: seen.states,
+    addMountListener: (listener) => events.addListener(listener),
     load: async () => {
       await Promise.all([stores.load(), mounts.load()]);
     },
@@ -148,7 +153,7 @@ export function composeStorage(context: StorageContext): Storage {
     },
     disconnectReplica: () => driver.disconnect(),
     waitForFailovers: () => watch.waitForFailovers(),
-    unmountOwnExport: (stopSites) => unmountOwnExport(host, context.document()?.sections ?? {}, stopSites),
+    unmountOwnExport: (stopSites) => unmountOwnExport(host, events, context.document()?.sections ?? {}, stopSites),
     status: () => [
       ...stores.named().map((store): StoreStatus => ({ ...store, use: 'kept' })),
       ...seen.all().map(({ name, state, detail, since }): StoreStatus => ({

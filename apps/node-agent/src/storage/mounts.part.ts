@@ -7,6 +7,7 @@ import type { Failure, MachinePart, PartResult } from '../machine-state/part.js'
 import type { Clock } from '../shared/clock.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 import { KnownNfsServers } from './known-nfs-servers.js';
+import type { MountEvents } from './mount-events.js';
 import type { MountWatch } from './mount-watch.js';
 import { MovingServers } from './moving-servers.js';
 import type { UsedStores } from './used-stores.js';
@@ -25,6 +26,7 @@ type Troubles = Map<string, MountRefusal>;
 
 export interface MountsPartOptions {
   readonly mounts: MountPort;
+  readonly events: Pick<MountEvents, 'apply'>;
   readonly folder: StateDirectory;
   readonly seen: UsedStores;
   readonly watch: MountWatch;
@@ -120,16 +122,16 @@ export class MountsPart implements MachinePart {
     steps: readonly MountStep[],
     troubles: Troubles,
   ): Promise<void> {
-    const { mounts } = this.options;
+    const { events } = this.options;
     const wanted = desired.find(({ name }) => name === store);
     try {
       for (const step of steps.filter((one) => one.store === store)) {
         if (step.kind !== 'mount-nfs' || wanted === undefined) {
-          await mounts.apply(step);
+          await events.apply(step, wanted !== undefined);
           continue;
         }
         const message = await this.nfsServers.mount(wanted, step.source, (server) =>
-          mounts.apply({ ...step, source: { ...step.source, servers: [server] } }),
+          events.apply({ ...step, source: { ...step.source, servers: [server] } }, true),
         );
         if (message !== null) troubles.set(store, { store, message, isPending: false });
       }

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { DocumentSections } from '#libs/contracts';
 import type { Host } from '#libs/host';
 import { mountAt, usedAt } from '#libs/storage';
+import type { MountEvents } from './mount-events.js';
 
 const SITES_MS = 20_000;
 const FLUSH_MS = 10_000;
@@ -12,6 +13,7 @@ const FLUSH_MS = 10_000;
  */
 export async function unmountOwnExport(
   host: Pick<Host, 'mounts' | 'commands'>,
+  events: Pick<MountEvents, 'apply'>,
   { mounts = [], stores = [] }: DocumentSections,
   stopSites: () => Promise<void>,
 ): Promise<void> {
@@ -25,7 +27,7 @@ export async function unmountOwnExport(
     try {
       await Promise.race([flush, sleep(FLUSH_MS, undefined, { ref: false })]);
     } finally {
-      await host.mounts.apply({ kind: 'unmount', store: name, target, isLazy: true, reason: 'this node shuts down' });
+      await events.apply({ kind: 'unmount', store: name, target, isLazy: true, reason: 'this node shuts down' }, false);
     }
   }
 }

@@ -7,6 +7,7 @@ import { mountAt } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
 import { atOnce } from '../files/at-once.js';
 import { wrapCommand } from '../processes/run-as.js';
+import { LinuxSandboxes, type SandboxPort } from '../sandbox/linux-sandboxes.js';
 import { closeExternalCopy, makeExternalDirectory } from '../storage/external-directory.js';
 import { readMounts } from '../storage/linux-mounts.js';
 import { hasSystemd } from '../systemd/system-state.js';
@@ -252,6 +253,10 @@ export class LinuxSites implements SitePort {
 
   cgroups(name: string): CgroupPort {
     return new SiteCgroups(name);
+  }
+
+  sandboxes(directory: string): SandboxPort {
+    return new LinuxSandboxes(this.commands, directory);
   }
 
   /**

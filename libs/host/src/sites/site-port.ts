@@ -1,3 +1,4 @@
+import type { SandboxPort } from '../sandbox/linux-sandboxes.js';
 import type { FoundHtaccessFiles } from './htaccess-files.js';
 import type { CgroupPort } from './site-cgroups.js';
 
@@ -113,4 +114,6 @@ export interface SitePort {
   readHtaccessFiles(uid: number, root: string): Promise<FoundHtaccessFiles>;
   /** The sites' control groups below a parent with this name. */
   cgroups(name: string): CgroupPort;
+  /** The sandboxes whose files are in this directory. */
+  sandboxes(directory: string): SandboxPort;
 }

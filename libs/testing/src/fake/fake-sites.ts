@@ -6,6 +6,7 @@ import type {
   CgroupPort,
   OwnedDirectory,
   PortHolder,
+  SandboxPort,
   SitePort,
   UserProcess,
   WebPrograms,
@@ -31,6 +32,8 @@ export class FakeSites implements SitePort {
   running: UserProcess[] = [];
   /** If set, the host has no usable cgroups, for this reason. */
   cgroupProblem: string | null = null;
+  /** If set, the host cannot sandbox, for this reason. */
+  sandboxProblem: string | null = null;
   /** The limits and counters of each cgroup, by user. */
   readonly limits = new Map<string, CgroupLimits>();
   readonly counters = new Map<string, CgroupCounters>();
@@ -162,6 +165,18 @@ export class FakeSites implements SitePort {
 
   readHtaccessFiles(): ReturnType<SitePort['readHtaccessFiles']> {
     return Promise.resolve({ files: [], isComplete: true });
+  }
+
+  sandboxes(directory: string): SandboxPort {
+    return {
+      findObstacle: () => Promise.resolve(this.sandboxProblem),
+      refreshNodeView: () => Promise.resolve('bubblewrap\t/usr/bin/bwrap\n'),
+      endBelow: (store) => this.did(`end the sandboxes below ${store}`),
+      clear: () => {
+        for (const path of this.shared.keys()) if (path.startsWith(`${directory}/`)) this.shared.delete(path);
+        return Promise.resolve();
+      },
+    };
   }
 
   cgroups(): CgroupPort {

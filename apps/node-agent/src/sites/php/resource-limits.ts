@@ -52,11 +52,8 @@ export class ResourceLimits {
     private readonly clock: Clock,
   ) {}
 
-  /** Gives a cgroup to each site that runs programs. Returns the error of each site that got none, by site id. */
-  async apply(served: readonly ServedSite[]): Promise<[string, string][]> {
-    const sites = served.filter(
-      ({ php, usesApache = false, cronJobs = [] }) => php || usesApache || cronJobs.length > 0,
-    );
+  /** Gives a cgroup to each site, because each can run commands. Returns the error of each site that got none, by site id. */
+  async apply(sites: readonly ServedSite[]): Promise<[string, string][]> {
     const users = new Set(sites.map(({ user }) => user));
     for (const user of this.watched.keys()) if (!users.has(user)) this.watched.delete(user);
     await this.cgroups.keep(users);

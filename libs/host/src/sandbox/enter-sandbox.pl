@@ -1,0 +1,232 @@
+# Runs a command in the sandbox of a site (ADR 0056). Root or the site's own user may call it:
+#
+#   perl enter.pl [--server SIGNAL] [--apache GROUP] [--read PATH]... [--write PATH]... USER COMMAND [ARGUMENT]...
+#
+# bubblewrap builds the sandbox from the files `common` and `sites/USER` beside this program. This process stays
+# outside. It passes signals and the exit status on, and ends the sandbox when the site's store is no longer the one
+# that was bound. It does so without the agent, and whether or not the node's mounts are shared.
+#
+# - `--server` names the signal that stops the command gracefully. A server waits for a missing store, and its
+#   background processes outlive it. Without this option, everything in the sandbox ends with the command.
+# - `--apache` adds a group, and the right to listen on privileged ports.
+# - SIGALRM ends the sandbox as if its store had been unmounted.
+#
+# directorate-agent writes a copy of this file to the node, and overwrites changes to that copy.
+use strict;
+use warnings;
+use Fcntl;
+use POSIX ();
+
+my $GRACE_SECONDS = 10;
+my $SETUP_SECONDS = 5;
+my $OVERLAP_SECONDS = 3;
+my $O_PATH = 010000000;
+my @PASSED_SIGNALS = qw(HUP INT QUIT TERM USR1 USR2 WINCH);
+my @own_call = ('/usr/bin/perl', $0, @ARGV);
+my $directory = $0 =~ s{/[^/]*\z}{}r;
+my (%option, @binds, @signals);
+while (@ARGV && $ARGV[0] =~ /\A--(server|apache|read|write)\z/) {
+  my ($name, undef, $value) = ($1, splice @ARGV, 0, 2);
+  if ($name eq 'read' || $name eq 'write') { push @binds, $name eq 'read' ? '--ro-bind' : '--bind', $value, $value }
+  else { $option{$name} = $value }
+}
+my ($user, @command) = @ARGV;
+
+sub fail { print STDERR "directorate: $_[0]\n"; POSIX::_exit(125) }
+
+sub read_file {
+  open my $file, '<', $_[0] or return '';
+  local $/;
+  return <$file> // '';
+}
+
+sub list_numbers {
+  opendir my $entries, $_[0] or return;
+  return grep { /\A\d+\z/ } readdir $entries;
+}
+
+sub now { (POSIX::times())[0] / POSIX::sysconf(POSIX::_SC_CLK_TCK()) }
+
+# Returns the rows of a description by their first field.
+sub read_description {
+  my %rows;
+  for my $line (map { split /\n/, read_file("$directory/$_") } @_) {
+    my ($key, @fields) = split /\t/, $line, -1;
+    push @{ $rows{$key} }, \@fields;
+  }
+  return \%rows;
+}
+
+my $site;
+sub rows { @{ $site->{ $_[0] } // [] } }
+sub value { (map { $_->[0] } rows($_[0]))[0] }
+
+sub keep_across_exec { fcntl $_[0], F_SETFD, 0; fileno $_[0] }
+
+# This is where a hanging store blocks, before any namespace holds a copy of the node's mounts.
+sub open_home {
+  for (my $waited = 0;; $waited++) {
+    $site = read_description('common', "sites/$user");
+    value('uid') or fail("this node does not serve the site $user");
+    $> == 0 || $> == value('uid') or fail("only root and the site $user may enter its sandbox");
+    return if !value('bubblewrap');
+    # On an external NFS server, a site can replace its directory with a link.
+    my $home;
+    return $home if sysopen($home, value('source'), $O_PATH | O_NOFOLLOW | O_DIRECTORY) && stat $home;
+    my $message = "cannot open the directory of the site $user: $!";
+    fail($message) if !$option{server};
+    print STDERR "directorate: $message; waiting for it\n" if $waited == 5;
+    select undef, undef, undef, $waited < 5 ? 0.2 : 1;
+  }
+}
+
+# Names the mount with this id. The kernel reuses ids, so the device and the mount point are part of the name.
+sub describe_mount { join ' ', read_file('/proc/self/mountinfo') =~ /^($_[0]) \d+ (\S+ \S+ \S+)/m }
+
+# Returns the bubblewrap arguments for the OPcache's files. The directory's name changes with everything that makes
+# compiled scripts invalid, because PHP itself compares only the modification times of the scripts.
+sub bind_script_cache {
+  my ($parent, $inside, $key, @inputs) = @{ (rows('cache'))[0] // return };
+  for my $input (@inputs) {
+    my $entries;
+    my @files = opendir($entries, $input) ? map { "$input/$_" } sort grep { !/^\./ } readdir $entries : $input;
+    $key .= join ' ', '', (stat)[1, 7, 9] for grep { -e } @files;
+  }
+  my $hash = 0;
+  $hash = ($hash * 257 + $_) % 36028797018963913 for unpack 'C*', $key;
+  my $cache = sprintf '%s/%x', $parent, $hash;
+  if ($> == 0 && !-d "$cache/cli") {
+    mkdir $_, 0711 for $parent, $cache;
+    mkdir "$cache/$_", 0700 and chown value('uid'), value('uid'), "$cache/$_" for qw(fpm cli);
+  }
+  # PHP does not start without the directory. On a full disk, it gets a small one in memory.
+  my @missing = ('--perms', '01777', '--size', 4096, '--tmpfs');
+  return map { (((stat "$cache/$_")[4] // 0) == value('uid') ? ('--bind-try', "$cache/$_") : @missing), "$inside/$_" } qw(fpm cli);
+}
+
+# Replaces this process with the command. Without a home to bind, the node cannot sandbox.
+sub become_command {
+  my ($home, $info) = @_;
+  my ($uid, @open) = value('uid');
+  umask 022;
+  my @view = $home ? ((map { @$_ } rows('mount')), bind_script_cache(), @binds) : ();
+  for my $name ($> == 0 ? map { $_->[0] } rows('cgroup') : ()) {
+    my $file;
+    sysopen $file, $name, O_WRONLY and syswrite $file, $$ or warn "directorate: cannot join $name: $!\n";
+  }
+  $ENV{ $_->[0] } = $_->[1] for rows('env');
+  my $kept = $option{apache} ? '-all,+net_bind_service' : '-all';
+  my @rights = ($option{apache} ? "--groups=$option{apache}" : '--clear-groups', "--inh-caps=$kept", "--ambient-caps=$kept");
+  my @as_user = ('/usr/bin/setpriv', '--no-new-privs', $> == 0 ? ("--reuid=$uid", "--regid=$uid", @rights) : ());
+  # Only the site's user may enter its home. A server stays out, so that it starts while the store hangs.
+  my @start = ('/usr/bin/env', '--default-signal', '--chdir=' . ($option{server} ? '/' : value('home')), '--', @command);
+  if (!$home) {
+    exec @as_user, $option{server} ? '--pdeathsig=TERM' : '--pdeathsig=keep', '--', @start or fail("cannot run setpriv: $!");
+  }
+  for my $row (rows('file')) {
+    my ($path, $mode, @lines) = @$row;
+    pipe my $reader, my $writer or fail("cannot create a pipe: $!");
+    syswrite $writer, join '', map { "$_\n" } @lines;
+    push @open, $reader;
+    push @view, '--perms', $mode, '--file', keep_across_exec($reader), $path;
+  }
+  my @capabilities = map { ('--cap-add', "CAP_$_") } qw(SETUID SETGID), $option{apache} ? 'NET_BIND_SERVICE' : ();
+  exec value('bubblewrap'), qw(--unshare-pid --unshare-ipc --chdir /),
+    $> == 0 ? ('--cap-drop', 'ALL', @capabilities) : '--unshare-user',
+    $option{server} ? () : '--die-with-parent',
+    '--info-fd', keep_across_exec($info), @view, '--bind-fd', keep_across_exec($home), value('home'),
+    qw(--remount-ro /dev --remount-ro / --), @as_user, '--', @start
+    or fail("cannot run bubblewrap: $!");
+}
+
+my ($bubblewrap, $init, $namespace, $command_pid);
+
+sub is_alive { (readlink("/proc/$init/ns/pid") // '') eq $namespace }
+
+# The command is the second process of the sandbox. The first is bubblewrap's, which passes no signals on.
+sub find_command {
+  return $command_pid if $command_pid;
+  my @candidates = split(' ', read_file("/proc/$init/task/$init/children"));
+  @candidates = list_numbers('/proc') if !@candidates;
+  ($command_pid) = grep { read_file("/proc/$_/status") =~ /^PPid:\t$init\n.*^NSpid:[\t\d]*\t2$/ms } @candidates;
+  return $command_pid;
+}
+
+# Lets the caller see the end of a server, and goes on watching what is left in its sandbox.
+sub detach {
+  my $pid = fork // return;
+  POSIX::_exit(0) if $pid;
+  undef $bubblewrap;
+}
+
+# The inodes of the files that were bound one by one. A sandbox would keep the old file if one is replaced.
+sub identify_files { join ' ', map { (stat $_->[0])[1] // 0 } rows('watch') }
+
+fail('usage: enter.pl [OPTION VALUE]... USER COMMAND...') if !@command || $user !~ /\A\w[\w-]*\z/;
+chdir '/';
+# An inherited directory would lead out of the sandbox. PHP-FPM needs its socket.
+POSIX::close($_) for grep { $_ > 2 && !($option{server} && -S "/proc/self/fd/$_") } list_numbers('/proc/self/fd');
+my $home = open_home() or become_command();
+my ($mount_id) = read_file('/proc/self/fdinfo/' . fileno $home) =~ /^mnt_id:\s*(\d+)/m;
+open my $mount_table, '<', '/proc/self/mountinfo' or fail("cannot read the mounts: $!");
+my ($mount, $files) = (describe_mount($mount_id), identify_files());
+
+# The signals stay blocked in bubblewrap, which would die of one that is sent to the whole process group.
+my $blocked = POSIX::SigSet->new;
+$blocked->fillset;
+POSIX::sigprocmask(POSIX::SIG_BLOCK(), $blocked);
+pipe my $info, my $info_writer or fail("cannot create a pipe: $!");
+$bubblewrap = fork // fail("cannot start a process: $!");
+become_command($home, $info_writer) if !$bubblewrap;
+close $_ for $home, $info_writer;
+pipe my $wake_reader, my $wake_writer or fail("cannot create a pipe: $!");
+fcntl $wake_writer, F_SETFL, O_NONBLOCK;
+$SIG{$_} = sub { push @signals, $_[0]; syswrite $wake_writer, '.' } for @PASSED_SIGNALS, qw(ALRM CHLD);
+while (<$info>) { last if ($init) = /"child-pid": (\d+)/ }
+$init //= 0;
+$namespace = readlink("/proc/$init/ns/pid") // 'none';
+POSIX::sigprocmask(POSIX::SIG_UNBLOCK(), $blocked);
+$0 = join ' ', 'directorate-sandbox', value('source'), $ENV{DIRECTORATE_SERVICE} // ();
+
+my ($started, $is_set_up, $has_ended, $is_retired, $kill_at, $is_unmounted) = now();
+while (1) {
+  if ($bubblewrap && waitpid($bubblewrap, POSIX::WNOHANG()) == $bubblewrap) {
+    my $status = $? & 127 ? 128 + ($? & 127) : $? >> 8;
+    # The workers of a killed master would go on accepting requests.
+    kill 'KILL', $init if ($status || !$option{server}) && is_alive();
+    exit $status if $status || !$option{server} || !is_alive();
+    ($has_ended, $is_set_up) = (1, 1);
+    detach();
+  }
+  exit if !$bubblewrap && !is_alive();
+  if (!$is_set_up && now() - $started > $SETUP_SECONDS && !($is_set_up = find_command()) && is_alive()) {
+    # Until bubblewrap is done, its namespace holds all mounts of the node. Wait for the store outside of it.
+    kill 'KILL', $init, $bubblewrap // ();
+    waitpid $bubblewrap, 0 if $bubblewrap;
+    exit 125 if !$bubblewrap || grep { $_ ne 'CHLD' } @signals;
+    exec @own_call or fail("cannot restart: $!");
+  }
+  my ($source) = map { $_->[0] } @{ read_description("sites/$user")->{source} // [] };
+  my $is_stale = $is_unmounted || ($source // '') ne value('source') || grep { $_ eq 'ALRM' } @signals;
+  if ($is_stale && !$kill_at && !$option{server}) { print STDERR "directorate: the site has moved, or its store is being unmounted\n" }
+  $kill_at //= now() + $GRACE_SECONDS if $is_stale;
+  # A terminal sends its signals to the command as well.
+  @signals = grep { !/ALRM|CHLD/ && !(/INT|QUIT|WINCH/ && -t STDIN) } @signals;
+  if (!$is_retired && ($is_stale || $option{server} && identify_files() ne $files)) {
+    detach() if $option{server} && $bubblewrap;
+    # Apache goes on until its successor listens.
+    sleep $OVERLAP_SECONDS if $option{apache};
+    $is_retired = push @signals, $option{server} // qw(HUP TERM);
+  }
+  @signals = () if $has_ended;
+  if (@signals && find_command()) {
+    for my $signal (splice @signals) { kill $signal, $command_pid if (readlink("/proc/$command_pid/ns/pid") // $namespace) eq $namespace }
+  }
+  kill 'KILL', $init if $kill_at && now() >= $kill_at && is_alive();
+  vec(my $readable = '', fileno $wake_reader, 1) = 1;
+  # The mount table is exceptional for select(2) once after each change; see proc_pid_mounts(5).
+  vec(my $changed = '', fileno $mount_table, 1) = 1;
+  next if select($readable, undef, $changed, @signals || $kill_at ? 0.05 : 1) <= 0;
+  sysread $wake_reader, my $ignored, 4096 if vec $readable, fileno $wake_reader, 1;
+  $is_unmounted ||= describe_mount($mount_id) ne $mount if vec $changed, fileno $mount_table, 1;
+}
