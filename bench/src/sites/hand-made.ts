@@ -1,16 +1,9 @@
-import { renderNginx } from '#libs/sites';
 import type { LabMachine } from '../../../lab/src/types.js';
 
 const FOLDER = '/etc/by-hand';
 const FILE = `${FOLDER}/nginx.conf`;
 const PORT = 8090;
-const PLACES = {
-  state: `${FOLDER}/state`,
-  run: `${FOLDER}/run`,
-  www: `${FOLDER}/www`,
-  http: [String(PORT)],
-  https: [String(PORT + 1)],
-};
+const WWW = `${FOLDER}/www`;
 const FIRST_UID = 61_000;
 const LIMIT_MS = 120_000;
 
@@ -18,14 +11,34 @@ const LIMIT_MS = 120_000;
  * A directory on each node's own disk. It is served as `disk.anew.example`, and with cached open files as
  * `disk.open.example`.
  */
-export const DISK_FOLDER = `${PLACES.www}/anew/html`;
+export const DISK_FOLDER = `${WWW}/anew/html`;
+
+const renderServer = (name: string, rest: string): string =>
+  `server { listen ${PORT} ${name}; root ${WWW}/$site/html; disable_symlinks if_not_owner from=${WWW}/$site; ${rest} }`;
+
+/** One nginx that reads the files itself, and finds the site by its host name. */
+const CONFIGURATION = `user www-data;
+worker_processes auto;
+pid ${FOLDER}/nginx.pid;
+error_log ${FOLDER}/error.log warn;
+events { worker_connections 8192; }
+http {
+  include /etc/nginx/mime.types;
+  access_log ${FOLDER}/access.log combined buffer=64k flush=1s;
+  sendfile on;
+  tcp_nopush on;
+  map_hash_max_size 4096;
+  map $host $site { disk.anew.example anew; disk.open.example anew; include ${FOLDER}/names; }
+  ${renderServer('default_server', '')}
+  ${renderServer('', 'server_name disk.open.example; open_file_cache max=2000 inactive=20s; open_file_cache_valid 1s;')}
+}`;
 
 async function sh(machine: LabMachine, script: string): Promise<void> {
   const { exitCode, stdout, stderr } = await machine.exec(['sh', '-ec', script], { timeoutMs: LIMIT_MS });
   if (exitCode !== 0) throw new Error(`${machine.name}: ${stdout}${stderr}`);
 }
 
-/** Creates sites as an admin's script would, node by node, with the agents' steps and the same nginx configuration. */
+/** Creates sites as an admin's script would, node by node, with the agents' steps. */
 export class HandMadeSites {
   readonly port = PORT;
 
@@ -38,24 +51,12 @@ export class HandMadeSites {
 
   /** Starts the web servers in advance, so that their startup is not measured. */
   async prepare(): Promise<void> {
-    const sites = ['anew', 'open'].map((user) => ({
-      mode: 'static' as const,
-      certificate: null,
-      redirect: false,
-      user,
-      domains: [`disk.${user}.example`],
-      keepsFilesOpen: user === 'open',
-    }));
-    const text = renderNginx(sites, PLACES)
-      .text.replace('daemon off;', '')
-      .replace('hostnames;', `hostnames; include ${FOLDER}/names;`);
     for (const node of this.nodes) {
       await sh(
         node,
-        `mkdir -p ${DISK_FOLDER} ${PLACES.state}/log ${PLACES.run}
-         ln -s ./anew ${PLACES.www}/open
+        `mkdir -p ${DISK_FOLDER}
          touch ${FOLDER}/names
-         cat > ${FILE} <<'END'\n${text}\nEND
+         cat > ${FILE} <<'END'\n${CONFIGURATION}\nEND
          nginx -c ${FILE}`,
       );
     }
@@ -74,9 +75,9 @@ export class HandMadeSites {
     for (const node of this.nodes) {
       await sh(
         node,
-        `useradd --uid ${uid} --no-create-home --home-dir ${PLACES.www}/${user} ${user}
-         ln -s ${this.places.mounted}/${user} ${PLACES.www}/${user}
-         echo '${domain} "${user} static stay";' >> ${FOLDER}/names
+        `useradd --uid ${uid} --no-create-home --home-dir ${WWW}/${user} ${user}
+         ln -s ${this.places.mounted}/${user} ${WWW}/${user}
+         echo '${domain} ${user};' >> ${FOLDER}/names
          nginx -t -q -c ${FILE}
          nginx -c ${FILE} -s reload`,
       );

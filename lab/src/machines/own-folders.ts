@@ -7,6 +7,7 @@ const LIMIT_MS = 240_000;
 const FOLDERS = [
   '/srv/www',
   '/run/directorate-web',
+  '/var/cache/directorate-web',
   '/run/directorate-db',
   '/run/directorate-uploads',
   '/var/lib/directorate-dns',

@@ -11,7 +11,10 @@ export {
   parseErrorLine,
   parsePhpLine,
 } from './log-lines.js';
-export { renderNginx } from './nginx.js';
+export { renderStoreNginx, storeNginxNameOf } from './nginx-files.js';
+export { renderFrontNginx } from './nginx-front.js';
+export { storeSocketOf, storeSocketsOf } from './nginx-hop.js';
+export * from './page-cache.js';
 export {
   apacheNameOf,
   MAIL_REFUSAL,
@@ -23,10 +26,9 @@ export {
 } from './php-fpm.js';
 export {
   HEALTH_PATH,
-  PURGE_FILE_VARIABLE,
-  purgeFileOf,
   sandboxDirectoryOf,
   scriptCacheDirectoryOf,
+  storeLinksOf,
   SITES_FOLDER,
   WEB_CACHE_DIRECTORY,
   WEB_RUN_DIRECTORY,
@@ -34,6 +36,7 @@ export {
   type PhpPool,
   type SiteApache,
   type SiteMode,
+  type StoreState,
   type WebPlaces,
   type WebSite,
 } from './site.js';

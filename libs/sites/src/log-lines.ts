@@ -4,7 +4,7 @@
  */
 export const renderAccessLogFormat = (addressVariable: string): string =>
   `${addressVariable} $host [$time_iso8601] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent" ` +
-  '$request_time $directorate_user $request_length $bytes_sent $msec';
+  '$request_time $directorate_user $request_length $bytes_sent $msec $directorate_cache_result';
 
 export interface LogEntry {
   readonly atMs: number;
@@ -15,6 +15,8 @@ export interface AccessEntry extends LogEntry {
   readonly user: string;
   readonly receivedBytes: number;
   readonly sentBytes: number;
+  /** Present if the request was for a page of a site with the page cache. */
+  readonly cacheResult?: 'hit' | 'miss';
 }
 
 export interface ErrorEntry extends LogEntry {
@@ -22,7 +24,7 @@ export interface ErrorEntry extends LogEntry {
   readonly host: string;
 }
 
-const ACCESS_END = /^" [\d.]+( (\S+) (\d{1,15}) (\d{1,15}) (\d{1,11})\.(\d{3}))$/;
+const ACCESS_END = /^" [\d.]+( (\S+) (\d{1,15}) (\d{1,15}) (\d{1,11})\.(\d{3})(?: (hit|miss|-))?)$/;
 const ERROR_START = /^(\d{4})\/(\d\d)\/(\d\d) (\d\d:\d\d:\d\d) (\[\w+\]) \d+#\d+: \*\d+ /;
 const ERROR_REQUEST = ', request: "';
 /** Anchored at both ends, because the visitor chooses the text of the request and of the referrer. */
@@ -33,7 +35,7 @@ const MONTHS = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ');
 
 /** Returns null for a line in another format, such as that of release 0.2. */
 export function parseAccessLine(line: string): AccessEntry | null {
-  const [, ownFields, user = '', received, sent, seconds, ms] =
+  const [, ownFields, user = '', received, sent, seconds, ms, cacheResult] =
     ACCESS_END.exec(line.slice(line.lastIndexOf('"'))) ?? [];
   if (ownFields === undefined) return null;
   return {
@@ -42,6 +44,7 @@ export function parseAccessLine(line: string): AccessEntry | null {
     user,
     receivedBytes: Number(received),
     sentBytes: Number(sent),
+    ...(cacheResult === 'hit' || cacheResult === 'miss' ? { cacheResult } : {}),
   };
 }
 

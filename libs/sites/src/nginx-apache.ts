@@ -1,8 +1,8 @@
 import { APACHE_HEADERS, APACHE_PORTS, apacheAddressOf } from './apache.js';
-import { HIDDEN_PATH, keyOf } from './nginx-paths.js';
-import type { VisitorVariables } from './nginx-visitor.js';
+import { FORWARDED_VISITOR as visitor, HOP_HEADERS } from './nginx-hop.js';
+import { HIDDEN_PATH, keyOf, LIMIT_REQUESTS } from './nginx-paths.js';
 import { PAGES } from './pages.js';
-import { HEALTH_PATH, type WebPlaces, type WebSite } from './site.js';
+import type { WebPlaces, WebSite } from './site.js';
 import { word } from './word.js';
 
 interface ApacheLines {
@@ -12,11 +12,7 @@ interface ApacheLines {
 }
 
 /** Renders the nginx directives that proxy requests to a site's Apache. They are empty if no site uses Apache. */
-export function renderApacheProxy(
-  sites: readonly WebSite[],
-  places: WebPlaces,
-  visitor: VisitorVariables,
-): ApacheLines {
+export function renderApacheProxy(sites: readonly WebSite[], places: WebPlaces): ApacheLines {
   const proxied = sites.flatMap((site) => (site.apache === undefined ? [] : [{ name: keyOf(site), ...site.apache }]));
   if (proxied.length === 0) return { maps: [], rule: [] };
   const mapByUser = (variable: string, valueOf: (site: (typeof proxied)[number]) => string): string[] => [
@@ -26,19 +22,16 @@ export function renderApacheProxy(
     ...proxied.map((site) => `  ${site.name} ${valueOf(site)};`),
     '}',
   ];
-  const forwardedProto = visitor.headers.get('x-forwarded-proto') ?? '$http_x_forwarded_proto';
-  const headers = new Map([...visitor.headers, ['x-forwarded-proto', '$directorate_forwarded_proto']]);
   const maps = String.raw`# nginx itself answers for closed and hidden paths, and after an X-Accel-Redirect.
 map "$directorate_closed$upstream_status:$uri" $directorate_apache_path {
   volatile;
   default 1;
-  ":${HEALTH_PATH}" "";
   "~^[^:]" "";
   "~${HIDDEN_PATH}" "";
 }
 # Many .htaccess files test this header before they redirect to HTTPS. A CDN in front of the cluster sets its own.
 map $http_x_forwarded_proto $directorate_forwarded_proto {
-  default ${forwardedProto};
+  default $http_x_forwarded_proto;
   "" ${visitor.scheme};
 }
 map ${visitor.scheme} $directorate_apache_port {
@@ -55,10 +48,14 @@ map ${visitor.scheme} $directorate_apache_port {
     }
     proxy_pass ${visitor.scheme}://$directorate_apache_address:$directorate_apache_port$request_uri;
     proxy_http_version 1.1;
-    proxy_set_header Host $directorate_host;
+    proxy_set_header Host $http_host;
     proxy_set_header ${APACHE_HEADERS.key} $directorate_apache_key;
     proxy_set_header ${APACHE_HEADERS.client} ${visitor.address};
-    ${[...headers].map(([name, value]) => `proxy_set_header ${name} ${value};`).join('\n    ')}
+    proxy_set_header ${HOP_HEADERS.visit} "";
+    proxy_set_header X-Forwarded-Proto $directorate_forwarded_proto;
+    proxy_pass_header X-Accel-Buffering;
+    proxy_request_buffering off;
+    ${LIMIT_REQUESTS}
     proxy_read_timeout 300s;
     proxy_buffers 16 16k;
     proxy_buffer_size 64k;

@@ -25,6 +25,9 @@ export const REFUSE_CLOSED = `if ($directorate_closed) {
       rewrite ^ /.directorate-closed last;
     }`;
 
+/** Keeps a site that hangs from using up the connections of nginx. The limit is above the most PHP workers of a site. */
+export const LIMIT_REQUESTS = 'limit_conn directorate_requests 600;';
+
 /** The locations for paths that are closed, and for paths that match no file. */
 export const PATH_LOCATIONS = `location = /.directorate-closed {
     internal;
@@ -95,11 +98,6 @@ map $directorate_withheld $directorate_withheld_file {
   volatile;
   default $document_root$directorate_file;
   "" /.directorate-none;
-}
-# A request with an absolute URL can name one site there, and any other host in its Host header.
-map "$host $http_host" $directorate_host {
-  default $host;
-  "~*^(\S+) \1(?::\d+)?\z" $http_host;
 }`.split('\n');
 
 /** Renders the maps that find a site's document root, its applications and its closed paths. */

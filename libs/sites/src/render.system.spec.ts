@@ -7,13 +7,15 @@ import { promisify } from 'node:util';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DomainError } from '#libs/errors';
-import { renderNginx } from './nginx.js';
+import { renderStoreNginx } from './nginx-files.js';
+import { renderFrontNginx } from './nginx-front.js';
 import { renderPhpFpm } from './php-fpm.js';
 import type { PhpPool, SiteMode, WebPlaces, WebSite } from './site.js';
 
 const places: WebPlaces = {
   state: '/var/lib/directorate/agent/web',
   run: '/run/directorate-web',
+  cache: '/var/cache/directorate-web',
   www: '/srv/www',
   http: ['80', '[::]:80'],
   https: ['443', '[::]:443'],
@@ -22,10 +24,14 @@ const site = (user: string, part: Partial<WebSite> = {}): WebSite => ({
   user,
   domains: [`${user}.example.org`],
   mode: 'php',
+  store: 'main',
+  storeState: 'working',
   certificate: null,
   redirect: false,
   ...part,
 });
+const renderBoth = (sites: readonly WebSite[]): string =>
+  renderFrontNginx(sites, places).text + renderStoreNginx(sites[0]?.store ?? '', sites, places);
 const pool = (user: string): PhpPool => ({ user, uid: 30_000, program: '/usr/sbin/php-fpm', workers: 4, settings: {} });
 const MODES: readonly SiteMode[] = ['static', 'php', 'paused', 'suspended', 'unavailable'];
 
@@ -82,7 +88,7 @@ const shape = (directives: readonly Directive[]): unknown =>
 
 describe('configuration files of sites', () => {
   it('have one line for each name, which identifies its site', () => {
-    const { text, siteOfLine } = renderNginx(
+    const { text, siteOfLine } = renderFrontNginx(
       [site('one'), site('two', { certificate: 'TWO', redirect: true, mode: 'static' })],
       places,
     );
@@ -99,16 +105,17 @@ describe('configuration files of sites', () => {
       mode: fc.constantFrom(...MODES),
       certificate: fc.option(typed),
       redirect: fc.boolean(),
+      store: fc.oneof(typed, fc.constant('main')),
+      storeState: fc.constantFrom('working', 'awaited', 'failed'),
+      usesPageCache: fc.boolean(),
     });
     let written = 0;
     fc.assert(
       fc.property(wanted, (one) => {
-        const plain = { ...one, user: 'u', domains: one.domains.map((_, n) => `a${n}.org`) };
+        const plain = { ...one, user: 'u', store: 's', domains: one.domains.map((_, n) => `a${n}.org`) };
         try {
-          const read = readNginx(renderNginx([one], places).text);
-          const expected = readNginx(
-            renderNginx([{ ...plain, certificate: one.certificate === null ? null : 'c' }], places).text,
-          );
+          const read = readNginx(renderBoth([one]));
+          const expected = readNginx(renderBoth([{ ...plain, certificate: one.certificate === null ? null : 'c' }]));
           expect(shape(read)).toEqual(shape(expected));
           expect(JSON.stringify(read)).toContain(JSON.stringify([one.domains[0]]).slice(1, -1));
           const lines = renderPhpFpm(pool(one.user), places).split('\n');
@@ -125,15 +132,27 @@ describe('configuration files of sites', () => {
 
   it.skipIf(!existsSync('/usr/sbin/nginx'))('are accepted by nginx, even with 10,000 sites', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'directorate-nginx-'));
-    const here = { ...places, state: folder, http: ['127.0.0.1:18081'], https: ['127.0.0.1:18444'] };
-    await mkdir(join(folder, 'log'));
-    const many = Array.from({ length: 10_000 }, (_, n) => site(`site-${n}`, { certificate: `C${n}` }));
+    const here = {
+      ...places,
+      state: folder,
+      run: folder,
+      cache: folder,
+      http: ['127.0.0.1:18081'],
+      https: ['127.0.0.1:18444'],
+    };
+    for (const name of ['log', 'stores', 'pages']) await mkdir(join(folder, name));
+    const many = Array.from({ length: 10_000 }, (_, n) =>
+      site(`site-${n}`, { certificate: `C${n}`, usesPageCache: true }),
+    );
     const longest = `${'a'.repeat(63)}.`.repeat(3);
     const odd = MODES.map((mode) => site(`is-${mode}`, { mode, domains: [`*.${mode}.org`, `${longest}${mode}.org`] }));
     for (const sites of [[], [...odd, ...many]]) {
-      await writeFile(join(folder, 'nginx.conf'), renderNginx(sites, here).text);
-      const { stderr } = await promisify(execFile)('/usr/sbin/nginx', ['-t', '-c', join(folder, 'nginx.conf')]);
-      expect(stderr).toMatch(/test is successful/);
+      for (const text of [renderFrontNginx(sites, here).text, renderStoreNginx('main', sites, here)]) {
+        await writeFile(join(folder, 'nginx.conf'), text);
+        const { stderr } = await promisify(execFile)('/usr/sbin/nginx', ['-t', '-c', join(folder, 'nginx.conf')]);
+        expect(stderr).toMatch(/test is successful/);
+        expect(stderr).not.toContain('[warn]');
+      }
     }
     await rm(folder, { recursive: true });
   });

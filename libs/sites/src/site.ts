@@ -7,11 +7,17 @@ import type { AccessRules } from './htaccess/rules.js';
  */
 export type SiteMode = 'static' | 'php' | 'paused' | 'suspended' | 'unavailable';
 
+/** `awaited`: the store does not answer, but is expected back soon, so requests wait for it. */
+export type StoreState = 'working' | 'awaited' | 'failed';
+
 /** A site as it appears in the nginx configuration. */
 export interface WebSite {
   readonly user: string;
   readonly domains: readonly string[];
   readonly mode: SiteMode;
+  readonly store: string;
+  readonly storeState: StoreState;
+  readonly usesPageCache?: boolean;
   /** The name of the file with its certificate and key, without `.pem`. Null if it has none. */
   readonly certificate: string | null;
   /** Visitors over plain HTTP are sent to HTTPS. */
@@ -72,8 +78,8 @@ export interface WebPlaces {
   readonly state: string;
   /** The directory for sockets, certificates and the health file. The nginx workers read it. */
   readonly run: string;
-  /** The directory for caches on the local disk, which all users can pass through. The default is below `run`. */
-  readonly cache?: string;
+  /** The directory for caches on the local disk, which all users can pass through. */
+  readonly cache: string;
   /** The directory with a link for each site. */
   readonly www: string;
   /** In the form of nginx's `listen`: `80`, `[::]:80`, `127.0.0.1:8080`. */
@@ -83,17 +89,10 @@ export interface WebPlaces {
   readonly proxyProtocol?: Pick<WebPlaces, 'http' | 'https'>;
 }
 
-/**
- * The file with which a site purges its own page cache, by touching it. It exists while the site has the cache, and its
- * path is in the environment variable `PURGE_FILE_VARIABLE` of everything that the site runs.
- */
-export const purgeFileOf = ({ run }: Pick<WebPlaces, 'run'>, user: string): string => `${run}/purge/${user}`;
-export const PURGE_FILE_VARIABLE = 'DIRECTORATE_PURGE_FILE';
-
 /** The directory with the entry program of the sandboxes, and their descriptions. */
 export const sandboxDirectoryOf = ({ run }: Pick<WebPlaces, 'run'>): string => `${run}/sandbox`;
 /** The directory with the files of each site's OPcache. */
-export const scriptCacheDirectoryOf = ({ run, cache = run }: WebPlaces): string => `${cache}/php-scripts`;
+export const scriptCacheDirectoryOf = ({ cache }: WebPlaces): string => `${cache}/php-scripts`;
 
 /** Debian's user for web servers, as which the nginx workers run. */
 export const WEB_USER = 'www-data';
@@ -103,6 +102,8 @@ export const SITES_FOLDER = '/srv/www';
 export const WEB_RUN_DIRECTORY = '/run/directorate-web';
 /** `WebPlaces.cache` on a node. */
 export const WEB_CACHE_DIRECTORY = '/var/cache/directorate-web';
+/** Has a link to `WebPlaces.www` for each store. Sandboxes see it as the directory of the stores. */
+export const storeLinksOf = ({ run }: Pick<WebPlaces, 'run'>): string => `${run}/store-links`;
 /** The largest upload of a site that has not chosen a limit. */
 export const DEFAULT_UPLOAD_MEGABYTES = 128;
 export const HEALTH_PATH = '/.well-known/directorate/health';

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
 import type { DocumentSections, MachineState, ServedSite } from '#libs/contracts';
-import { renderNginx, type WebPlaces } from '#libs/sites';
+import { renderFrontNginx, renderStoreNginx, storeNginxNameOf, type WebPlaces } from '#libs/sites';
 import { webOfSites } from '../../../apps/node-agent/src/sites/web-of-sites.js';
 import { HandMachine } from './hand-machine.js';
 import type { TestManager } from './manager.js';
@@ -34,8 +34,8 @@ export class WebNode {
   ignoresThumbprints = false;
   document: MachineState | null = null;
   private applying = Promise.resolve();
-  private nginx: ChildProcess | null = null;
-  private configuration = '';
+  /** The front nginx and that of each store, by name. */
+  private readonly servers = new Map<string, { readonly process: ChildProcess; text: string }>();
   private reporter: NodeJS.Timeout | undefined;
 
   private constructor(
@@ -58,14 +58,14 @@ export class WebNode {
   ): Promise<WebNode> {
     const root = await mkdtemp(join(tmpdir(), 'dtest-web-'));
     await chmod(root, 0o755);
-    for (const directory of ['log', 'tls']) await mkdir(join(root, directory));
+    for (const directory of ['log', 'tls', 'stores', 'pages']) await mkdir(join(root, directory));
     const http = [`${address}:${ports.http}`];
     const https = [
       `${address}:${ports.https}`,
       ...(ports.httpsOnIpv6 === undefined ? [] : [`[::]:${ports.httpsOnIpv6}`]),
     ];
     const machine = await HandMachine.join(manager, stores, name);
-    const node = new WebNode(address, machine, { state: root, run: root, www: root, http, https });
+    const node = new WebNode(address, machine, { state: root, run: root, cache: root, www: root, http, https });
     const facts = {
       agentVersion: '0.3.0',
       sections: ['mounts', 'sites', 'challenges', 'sms', ...(more.sections ?? [])],
@@ -113,40 +113,42 @@ export class WebNode {
     const known = served.map((site) => (this.ignoresThumbprints ? { ...site, acmeThumbprint: undefined } : site));
     const { sites } = webOfSites(known, {
       faults: new Map(),
-      troubleWith: () => null,
+      stateOfStore: () => 'working',
       phpProgramOf: () => null,
       usesMailRelay: false,
       apacheOf: () => null,
       accessRulesOf: () => undefined,
       hasCertificate: () => true,
     });
-    const text = renderNginx(sites, this.places, sections.challenges, sections.trustedProxies).text.replace(
-      'worker_processes auto',
-      'worker_processes 1',
-    );
-    if (text !== this.configuration) await this.startNginx(text);
+    for (const store of new Set(sites.map((site) => site.store)))
+      await this.startNginx(storeNginxNameOf(store), renderStoreNginx(store, sites, this.places));
+    const front = renderFrontNginx(sites, this.places, sections.challenges, sections.trustedProxies);
+    await this.startNginx('nginx', front.text);
     this.served = served;
   }
 
   async leave(): Promise<void> {
     clearInterval(this.reporter);
     await this.machine.leave();
-    if (this.nginx?.exitCode === null && this.nginx.kill()) await once(this.nginx, 'exit');
+    for (const { process } of this.servers.values())
+      if (process.exitCode === null && process.kill()) await once(process, 'exit');
     await rm(this.places.state, { recursive: true, force: true });
   }
 
   /** Reloads nginx if it is running. */
-  private async startNginx(text: string): Promise<void> {
+  private async startNginx(name: string, text: string): Promise<void> {
+    const running = this.servers.get(name);
+    if (running?.text === text) return;
     const { state } = this.places;
-    const file = join(state, 'nginx.conf');
-    await replaceFile(file, text);
-    this.configuration = text;
-    if (this.nginx !== null) {
-      this.nginx.kill('SIGHUP');
+    const file = join(state, `${name}.conf`);
+    await replaceFile(file, text.replace('worker_processes auto', 'worker_processes 1'));
+    if (running !== undefined) {
+      running.text = text;
+      running.process.kill('SIGHUP');
       return;
     }
-    this.nginx = spawn('/usr/sbin/nginx', ['-c', file], { stdio: 'ignore' });
+    this.servers.set(name, { process: spawn('/usr/sbin/nginx', ['-c', file], { stdio: 'ignore' }), text });
     // SIGHUP would end an nginx that has not finished starting.
-    await vi.waitUntil(() => existsSync(join(state, 'nginx.pid')), { timeout: 60_000 });
+    await vi.waitUntil(() => existsSync(join(state, `${name}.pid`)), { timeout: 60_000 });
   }
 }

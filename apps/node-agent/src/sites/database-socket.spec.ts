@@ -18,14 +18,14 @@ const SHOP: ServedSite = {
 function listSocketSettings(site: ServedSite): string[] {
   const { pools } = webOfSites([site], {
     faults: new Map(),
-    troubleWith: () => null,
+    stateOfStore: () => 'working',
     phpProgramOf: () => '/usr/sbin/php-fpm8.2',
     usesMailRelay: false,
     apacheOf: () => null,
     accessRulesOf: () => undefined,
     hasCertificate: () => false,
   });
-  const places = { state: '/state', run: '/run/web', www: '/srv/www', http: [], https: [] };
+  const places = { state: '/state', run: '/run/web', cache: '/cache', www: '/srv/www', http: [], https: [] };
   const lines = pools.flatMap((pool) => renderPhpFpm(pool, places).split('\n'));
   return lines.filter((line) => line.includes('default_socket'));
 }

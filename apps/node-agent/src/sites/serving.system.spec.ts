@@ -117,6 +117,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     const places: WebPlaces = {
       state: join(root, 'web'),
       run: join(root, 'run'),
+      cache: join(root, 'cache'),
       www: join(root, 'www'),
       http: [`127.0.0.1:${ports.http}`],
       https: [`127.0.0.1:${ports.https}`],
@@ -137,6 +138,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
         random: () => 0.5,
         bootId: 'boot',
         places,
+        storesFolder: join(root, 'stores'),
         onChange: () => undefined,
       }),
       ownCertificate: async () => {
@@ -158,7 +160,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     await chmod(home, 0o710);
   };
 
-  /** Files of the stores that any process has open. */
+  /** Files of the sites that any process has open. */
   const openFiles = async (): Promise<string[]> => {
     const found = new Set<string>();
     for (const pid of await readdir('/proc')) {
@@ -166,7 +168,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
         found.add(await readlink(`/proc/${pid}/fd/${fd}`).catch(() => ''));
       }
     }
-    return [...found].filter((path) => path.startsWith(join(root, 'stores')));
+    return [...found].filter((path) => ['stores', 'www'].some((name) => path.startsWith(join(root, name))));
   };
 
   beforeAll(async () => {
@@ -230,16 +232,15 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
       const ofShop = ['/', '/style.css', '/index.php', '/nothing.php'].map((path) => get('shop.example', path));
       return (await Promise.all([...ofPlain, ...ofShop])).map(({ status }) => status);
     };
-    const [mounted, aside] = [join(root, 'stores/s1'), join(root, 'stores/aside')];
-    await rename(mounted, aside);
+    const homes = ['plain', 'shop'].map((user) => join(root, 'stores/s1', user));
+    for (const home of homes) await rename(home, `${home}.aside`);
     try {
-      await mkdir(mounted);
       expect(await statuses()).toEqual([503, 503, 503, 503, 503, 503, 503]);
       const { headers, body } = await get('shop.example', '/style.css');
       expect(headers).toMatchObject({ 'retry-after': '300', 'content-type': 'text/html' });
       expect([headers['cache-control'], body.includes('Back in a moment')]).toEqual([undefined, true]);
     } finally {
-      await rename(aside, mounted);
+      for (const home of homes) await rename(`${home}.aside`, home);
     }
     expect(await statuses()).toEqual([200, 404, 404, 200, 200, 200, 404]);
   });
@@ -251,7 +252,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     await serve({ ...shop, keepsFilesOpen: true }, plain, blog, fast);
     await expect.poll(async () => (await get('fast.example')).body).toBe('first');
     expect((await get('plain.example', '/', true)).body).toBe('plain');
-    await expect.poll(openFiles).toEqual([join(html, 'index.html')]);
+    await expect.poll(openFiles).toEqual([join(root, 'www/fast/html/index.html')]);
 
     await rename(join(html, 'next.html'), join(html, 'index.html'));
     await expect.poll(async () => (await get('fast.example')).body).toBe('the second');

@@ -1,25 +1,35 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { ChallengesSection, ServedProxy } from '#libs/contracts';
-import { apacheNameOf, PHP_GRACE_SECONDS, renderNginx, type WebPlaces, type WebSite } from '#libs/sites';
+import {
+  apacheNameOf,
+  PHP_GRACE_SECONDS,
+  renderFrontNginx,
+  renderStoreNginx,
+  type WebPlaces,
+  type WebSite,
+} from '#libs/sites';
 import type { Failure } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
 import type { PhpPools } from './php/php-pools.js';
 import type { PhpSocketLinks } from './php-socket-links.js';
 import { until } from '../shared/until.js';
-import type { ServerName, WebServers } from './web-servers.js';
+import type { WebServer } from './web-server.js';
+import type { WebServers } from './web-servers.js';
 import type { Web } from './web-of-sites.js';
 
 export interface Serving {
   readonly failures: readonly Failure[];
   /** Why no site is served. Null if nginx is running. */
   readonly withoutNginx: string | null;
+  /** Why the nginx of a working store is not running, by the store's name. */
+  readonly withoutStoreNginx: ReadonlyMap<string, string>;
   /** Why no site can run PHP. Null if the launcher is running or no site needs it. */
   readonly withoutPhp: string | null;
   /** The error message for each site whose change nginx rejected or whose PHP does not start, by user name. */
   readonly refused: ReadonlyMap<string, string>;
 }
 
-/** Configures nginx and PHP-FPM, in an order that never lets nginx send a request to a pool that does not exist. */
+/** Configures nginx and PHP-FPM, in an order that never lets nginx send a request to a server that does not exist. */
 export class SiteServing {
   /** The names of the programs that the launcher last got. */
   private launched: ReadonlySet<string> | null = null;
@@ -40,31 +50,27 @@ export class SiteServing {
     challenges?: ChallengesSection,
     proxies?: readonly ServedProxy[],
   ): Promise<Serving> {
-    const nginx = renderNginx(web.sites, this.places, challenges, proxies);
+    const { front, launcher } = this.servers;
     const users = web.pools.map(({ user }) => user);
     const launched = new Set([...users, ...web.apaches.map(({ user }) => apacheNameOf(user))]);
-    const [ofNginx, ofPhp]: [Failure[], Failure[]] = [[], []];
-    const startNginx = async (): Promise<void> => {
-      const siteIn = (objection: string): string | null =>
-        nginx.siteOfLine(Number(/\.conf:(\d+)/.exec(objection)?.[1] ?? 0));
-      ofNginx.push(...(await this.start('nginx', nginx.text, siteIn, steps)));
-    };
+    const ofPhp: Failure[] = [];
     const startPools = async (): Promise<void> => {
-      if (launched.size === 0) return this.servers.end('php-launcher');
-      ofPhp.push(
-        ...(await this.start('php-launcher', await this.pools.write(web.pools, web.apaches), () => null, steps)),
-      );
+      if (launched.size === 0) return launcher.end();
+      ofPhp.push(...(await start(launcher, await this.pools.write(web.pools, web.apaches), steps)));
     };
     // Start new pools before nginx uses them, and remove old pools only after nginx has stopped using them.
     const added = [...launched].filter((name) => this.launched?.has(name) !== true);
     const isGrowing = this.launched === null || added.length > 0;
     if (isGrowing) {
       await startPools();
-      if (await this.servers.isRunning('php-launcher'))
-        await until(() => this.pools.areListening(added), PHP_GRACE_SECONDS, this.clock);
+      if (await launcher.isRunning()) await until(() => this.pools.areListening(added), PHP_GRACE_SECONDS, this.clock);
     }
     await this.links.point(users, web.waiting);
-    await startNginx();
+    const ofStores = await this.startStoreServers(web, steps);
+    const nginx = renderFrontNginx(web.sites, this.places, challenges, proxies);
+    const ofFront = await start(front, nginx.text, steps, nginx.siteOfLine);
+    await this.servers.stores.keep(new Set(web.sites.map(({ store }) => store)));
+    const ofNginx = [...ofStores.failures, ...ofFront];
     if (!isGrowing) await startPools();
     await this.servers.endSharedPhp();
     await this.links.keep(users);
@@ -73,8 +79,9 @@ export class SiteServing {
     return {
       failures: [...ofNginx, ...ofPhp],
       refused: new Map([...(await this.pools.readFailures()), ...this.refusedByNginx(web.sites, ofNginx)]),
-      withoutNginx: await this.absence('nginx', ofNginx),
-      withoutPhp: launched.size === 0 ? null : await this.absence('php-launcher', ofPhp),
+      withoutNginx: await explainAbsence(front, ofFront),
+      withoutStoreNginx: ofStores.absences,
+      withoutPhp: launched.size === 0 ? null : await explainAbsence(launcher, ofPhp),
     };
   }
 
@@ -88,7 +95,7 @@ export class SiteServing {
    * unknown, so all sites count.
    */
   private refusedByNginx(wanted: readonly WebSite[], failures: readonly Failure[]): [string, string][] {
-    const refusal = failures.find(({ subject }) => subject === 'nginx');
+    const refusal = failures.find(({ subject }) => subject.startsWith('nginx'));
     if (refusal === undefined) {
       this.accepted = wanted;
       return [];
@@ -99,24 +106,45 @@ export class SiteServing {
       .map(({ user }) => [user, refusal.message]);
   }
 
-  private async start(
-    name: ServerName,
-    text: string,
-    siteIn: (objection: string) => string | null,
+  /** A site that moves is known to the nginx of every store, so that the front can switch at any moment. */
+  private async startStoreServers(
+    { sites, moving }: Web,
     steps: string[],
-  ): Promise<Failure[]> {
-    const { hasChanged, objection } = await this.servers.configure(name, text);
-    if (hasChanged) steps.push(`${name}: new configuration`);
-    const failures = await this.servers.start(name);
-    if (objection === null) return [...failures];
-    const site = siteIn(objection);
-    const what = site === null ? 'the sites' : `the site ${site}`;
-    const message = `${name} rejected the new configuration of ${what} and keeps the previous one: ${objection}`;
-    return [{ subject: name, message }, ...failures];
+  ): Promise<{ readonly failures: readonly Failure[]; readonly absences: ReadonlyMap<string, string> }> {
+    const failures: Failure[] = [];
+    const absences = new Map<string, string>();
+    for (const [store, state] of new Map(sites.map((site) => [site.store, site.storeState]))) {
+      const server = this.servers.stores.serverOf(store);
+      // An nginx that started now would keep seeing the empty mount point.
+      if (state !== 'working' && !(await server.isRunning())) continue;
+      const own = sites.filter((site) => site.store === store || moving.has(site.user));
+      const ofServer = await start(server, renderStoreNginx(store, own, this.places), steps);
+      const absence = await explainAbsence(server, ofServer);
+      failures.push(...ofServer);
+      if (absence !== null) absences.set(store, absence);
+    }
+    return { failures, absences };
   }
+}
 
-  private async absence(name: ServerName, failures: readonly Failure[]): Promise<string | null> {
-    if (await this.servers.isRunning(name)) return null;
-    return failures.at(-1)?.message ?? `${name} is not running`;
-  }
+async function start(
+  server: WebServer,
+  text: string,
+  steps: string[],
+  siteOfLine: (line: number) => string | null = () => null,
+): Promise<Failure[]> {
+  const { name } = server;
+  const { hasChanged, objection } = await server.configure(text);
+  if (hasChanged) steps.push(`${name}: new configuration`);
+  const failures = await server.start();
+  if (objection === null) return [...failures];
+  const site = siteOfLine(Number(/\.conf:(\d+)/.exec(objection)?.[1] ?? 0));
+  const what = site === null ? 'the sites' : `the site ${site}`;
+  const message = `${name} rejected the new configuration of ${what} and keeps the previous one: ${objection}`;
+  return [{ subject: name, message }, ...failures];
+}
+
+async function explainAbsence(server: WebServer, failures: readonly Failure[]): Promise<string | null> {
+  if (await server.isRunning()) return null;
+  return failures.at(-1)?.message ?? `${server.name} is not running`;
 }

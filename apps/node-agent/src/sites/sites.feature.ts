@@ -2,6 +2,7 @@ import { PROXY_PROTOCOL_PORTS } from '#libs/contracts';
 import { BackgroundProcesses, type CommandLine } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
 import { poolsDirectoryOf, SITES_FOLDER, WEB_CACHE_DIRECTORY, WEB_RUN_DIRECTORY, type WebPlaces } from '#libs/sites';
+import { USE_ROOT } from '#libs/storage';
 import type { FeatureContext } from '../context.js';
 import type { Feature } from '../feature.js';
 import type { Storage } from '../storage/compose-storage.js';
@@ -25,6 +26,7 @@ export async function sitesFeature(context: FeatureContext, storage: Pick<Storag
     // A sandbox notices a new mount itself. Ended earlier, it would start again on the old one.
     beforeUnmount: (store, willReturn) => (willReturn ? Promise.resolve() : part.sandboxes.endOn(store)),
   });
+  storage.addMountListener(part.storeServers);
   const findNewestPhp = async (): Promise<string | undefined> =>
     [...(await context.host.sites.programs()).phpFpm.keys()].at(-1);
   let stopping: Promise<void> | undefined;
@@ -75,7 +77,7 @@ async function createSitesPart(context: FeatureContext, stores: StoreStates): Pr
     port: host.sites,
     stores,
     places,
-    storesFolder: '/srv/stores',
+    storesFolder: USE_ROOT,
     clock,
     log,
     waitingRoom: new WaitingRoom(`${places.run}/waiting`, poolsDirectoryOf(places)),
@@ -87,6 +89,7 @@ async function createSitesPart(context: FeatureContext, stores: StoreStates): Pr
       random,
       bootId: machine.bootId,
       places,
+      storesFolder: USE_ROOT,
       onChange: context.onService,
     }),
     ownCertificate: async () => {

@@ -18,6 +18,7 @@ import { FakeClock } from '../testing/fake-clock.js';
 import { documentOf } from '../testing/machine-rig.js';
 import { SiteRecords } from './site-records.js';
 import { SitesPart } from './sites.part.js';
+import { WebServer } from './web-server.js';
 import { WebServers } from './web-servers.js';
 
 /** Fake processes that run until they are stopped. */
@@ -27,15 +28,16 @@ class FakeProcesses {
   readonly outdated = new Set<number>();
   private pid = 100;
 
-  start({ program }: BackgroundStart): Promise<BackgroundProcess> {
+  start({ unit }: BackgroundStart): Promise<BackgroundProcess> {
     this.pid += 1;
-    this.running.set(this.pid, program);
+    this.running.set(this.pid, unit?.name ?? '');
     return Promise.resolve({ pid: this.pid, startTime: '1' });
   }
   isAlive = ({ pid }: BackgroundProcess): Promise<boolean> => Promise.resolve(this.running.has(pid));
   exitOf = (): null => null;
   find = (): Promise<null> => Promise.resolve(null);
   findByFile = (): Promise<null> => Promise.resolve(null);
+  findBehindBubblewrap = (process: BackgroundProcess): Promise<BackgroundProcess> => Promise.resolve(process);
   isOutdated = ({ pid }: BackgroundProcess): Promise<boolean> => Promise.resolve(this.outdated.delete(pid));
   signal = ({ pid }: BackgroundProcess): Promise<void> => {
     this.running.delete(pid);
@@ -83,7 +85,14 @@ describe(SitesPart.name, () => {
   };
   const makePart = async (httpPort = 80): Promise<void> => {
     const web = join(path, 'web');
-    const places = { state: web, run: '/run/web', www: '/srv/www', http: [String(httpPort)], https: ['443'] };
+    const places = {
+      state: web,
+      run: '/run/web',
+      cache: '/var/cache/web',
+      www: '/srv/www',
+      http: [String(httpPort)],
+      https: ['443'],
+    };
     part = new SitesPart({
       port: host.sites,
       stores,
@@ -103,6 +112,7 @@ describe(SitesPart.name, () => {
         random: () => 0.5,
         bootId: 'boot',
         places,
+        storesFolder: '/srv/stores',
         onChange: () => undefined,
       }),
       ownCertificate: () => Promise.resolve('own'),
@@ -137,7 +147,7 @@ describe(SitesPart.name, () => {
     expect(await serve(one, two)).toMatchObject({ failures: [] });
     expect(host.sites.paths.get('/srv/www/one')).toBe('/srv/stores/s1/one');
     expect([host.sites.users.get('one'), host.sites.users.get('two')]).toEqual([30_001, 30_002]);
-    expect([...processes.running.values()].sort()).toEqual(['/usr/bin/perl', '/usr/sbin/nginx']);
+    expect([...processes.running.values()].sort()).toEqual(['nginx', 'nginx-store-s1', 'php-launcher']);
     expect(part.report().sites).toMatchObject([{ id: one.id, state: 'serving' }, { id: two.id, state: 'serving' }]); // prettier-ignore
   });
 
@@ -308,16 +318,20 @@ describe(SitesPart.name, () => {
     expect(part.report()).toMatchObject({ sites: [{ id: one.id, state: 'suspended' }], sitesOmitted: 501 });
   });
 
-  it('changes one of 300 sites with one file write and one reload', async () => {
-    const many = Array.from({ length: 300 }, (_, n) => site(`site-${n}`, 31_000 + n));
+  it('changes one of 300 sites with one reload of each nginx that it concerns', async () => {
+    stores.see('s2', null);
+    const many = Array.from({ length: 300 }, (_, n) => site(`site-${n}`, 31_000 + n, { store: `s${1 + (n % 2)}` }));
     await serve(...many);
     for (let run = 0; run < 5; run += 1) await part.reconcile(document);
     host.sites.history.length = 0;
     processes.asked.length = 0;
     const [first, ...rest] = many;
     await serve({ ...(first ?? one), state: 'suspended' }, ...rest);
-    expect(host.sites.history.filter((line) => !line.startsWith('add user'))).toEqual(['test /usr/sbin/nginx']);
-    expect(processes.asked).toEqual(['/usr/sbin/nginx SIGHUP']);
+    expect(host.sites.history.filter((line) => !line.startsWith('add user'))).toEqual([
+      'test /usr/sbin/nginx',
+      'test /usr/sbin/nginx',
+    ]);
+    expect(processes.asked).toEqual(['nginx-store-s1 SIGHUP', 'nginx SIGHUP']);
   });
 
   it('installs a new certificate without a reload, and refuses an invalid one', async () => {
@@ -354,7 +368,7 @@ describe(SitesPart.name, () => {
     await serve(one);
     const before = await nginxText();
     const line = before.split('\n').findIndex((text) => text.includes('one.example "'));
-    host.sites.objections = [`nginx: [emerg] conflicting parameter in /x/trial-nginx.conf:${line + 2}`];
+    host.sites.objections = [null, `nginx: [emerg] conflicting parameter in /x/trial-nginx.conf:${line + 2}`];
     const { failures } = await serve(one, site('three', 30_003));
     expect(failures[0]?.message).toMatch(/nginx rejected the new configuration of the site three.*conflicting/);
     expect(await nginxText()).toBe(before);
@@ -389,7 +403,7 @@ describe(SitesPart.name, () => {
     ];
     stores.see('s2', null);
     expect((await serve(...now)).failures).toEqual([]);
-    expect(processes.asked).toEqual(['/usr/sbin/nginx SIGHUP']);
+    expect(processes.asked).toEqual(['nginx-store-s1 SIGHUP', 'nginx SIGHUP']);
     expect([...host.sites.users.keys()]).toEqual(['root', 'www-data', ...now.map(({ user }) => user)]);
     expect([...(await host.sites.entries('/srv/www'))]).toEqual(
       now.map(({ user, store }) => [user, `/srv/stores/${store}/${user}`]),
@@ -407,7 +421,7 @@ describe(SitesPart.name, () => {
       .mockRejectedValue(new Error('ENOSPC: no space left on device'));
     const { failures } = await serve(one, site('three', 30_003)).finally(() => full.mockRestore());
     expect(failures[0]?.message).toContain('no space left');
-    expect([await nginxText(), ...processes.running.values()]).toEqual([before, '/usr/sbin/nginx']);
+    expect([await nginxText(), ...processes.running.values()]).toEqual([before, 'nginx-store-s1', 'nginx']);
     clock.pass(10_000);
     expect((await part.reconcile(document)).failures).toEqual([]);
     expect(await nginxText()).toContain('three.example');
@@ -501,15 +515,14 @@ describe(SitesPart.name, () => {
 
   it('lets requests wait for a store that is failing over, but not for ever', async () => {
     await serve(one);
-    const before = await nginxText();
     stores.see('s1', 'Its server does not answer.', true);
     await part.reconcile(document);
-    expect(await nginxText()).toBe(before);
+    expect(await nginxText()).toContain('store_s1 awaited;');
     expect(host.sites.shared.has('/run/web/health/well')).toBe(false);
     expect(part.report().sites).toMatchObject([{ state: 'failed' }]);
     stores.see('s1', 'Its server does not answer.', false);
     await part.reconcile(document);
-    expect(await nginxText()).toContain('"one unavailable stay"');
+    expect(await nginxText()).toContain('store_s1 failed;');
   });
 
   it('serves nothing from an unhealthy store, and reports that to the directors', async () => {
@@ -518,7 +531,7 @@ describe(SitesPart.name, () => {
     await part.reconcile(document);
     expect(host.sites.shared.get('/run/web/health/trouble')).toBe('s1: Its server does not answer.\n');
     expect(host.sites.shared.has('/run/web/health/well')).toBe(false);
-    expect(await nginxText()).toContain('"one unavailable stay"');
+    expect(await nginxText()).toContain('store_s1 failed;');
     expect(part.report().sites).toMatchObject([{ state: 'failed', detail: 'Its server does not answer.' }]);
   });
 
@@ -576,7 +589,7 @@ describe(SitesPart.name, () => {
       await clock.sleep(seconds * 1000);
       stores.see('s1', null);
       await part.reconcile(document);
-      expect(processes.asked.includes('/usr/bin/perl SIGUSR2')).toBe(seconds === 20);
+      expect(processes.asked.includes('php-launcher SIGUSR2')).toBe(seconds === 20);
     }
   });
 
@@ -587,16 +600,16 @@ describe(SitesPart.name, () => {
     await clock.sleep(40_000);
     stores.see('s1', null);
     await part.reconcile(document);
-    expect(processes.asked).not.toContain('/usr/bin/perl SIGUSR2');
+    expect(processes.asked).not.toContain('php-launcher SIGUSR2');
   });
 
   it('restarts a program that was upgraded', async () => {
     await serve(one);
-    const [pid = 0] = processes.running.keys();
-    processes.outdated.add(pid);
+    const pids = [...processes.running.keys()];
+    for (const pid of pids) processes.outdated.add(pid);
     expect((await serve(one)).failures).toEqual([]);
-    expect(processes.asked).toEqual(['/usr/sbin/nginx SIGQUIT']);
-    expect([...processes.running.keys()]).toEqual([pid + 1]);
+    expect(processes.asked).toEqual(['nginx SIGQUIT', 'nginx-store-s1 SIGQUIT']);
+    expect([...processes.running.keys()]).toEqual(pids.map((pid) => pid + 2));
   });
 
   it('fails its health page for good before a shutdown, and then stops nginx before PHP-FPM', async () => {
@@ -604,9 +617,9 @@ describe(SitesPart.name, () => {
     await part.drain();
     await serve(one, two);
     expect(host.sites.shared.get('/run/web/health/trouble')).toBe('this node is shutting down\n');
-    expect([host.sites.shared.has('/run/web/health/well'), processes.running.size]).toEqual([false, 2]);
+    expect([host.sites.shared.has('/run/web/health/well'), processes.running.size]).toEqual([false, 3]);
     await part.stopServers();
-    expect(processes.asked).toEqual(['/usr/sbin/nginx SIGQUIT', '/usr/bin/perl SIGQUIT']);
+    expect(processes.asked).toEqual(['nginx SIGQUIT', 'nginx-store-s1 SIGQUIT', 'php-launcher SIGQUIT']);
     expect(processes.running.size).toBe(0);
   });
 
@@ -631,7 +644,7 @@ describe(SitesPart.name, () => {
   it('reports its sites as served soon after nginx is back', async () => {
     await serve(one);
     // nginx dies after the supervisor's last look at it in this run, so the run has no failure.
-    const isRunning = vi.spyOn(WebServers.prototype, 'isRunning').mockResolvedValue(false);
+    const isRunning = vi.spyOn(WebServer.prototype, 'isRunning').mockResolvedValue(false);
     await clock.sleep(60_000);
     expect(await part.reconcile(document)).toMatchObject({ failures: [] });
     expect(part.report().sites).toMatchObject([{ state: 'failed' }]);
@@ -648,6 +661,6 @@ describe(SitesPart.name, () => {
     await part.reconcile(document);
     await clock.sleep(5000);
     await part.reconcile(document);
-    expect([...processes.running.values()]).toEqual(['/usr/sbin/nginx']);
+    expect([...processes.running.values()]).toEqual(['nginx', 'nginx-store-s1']);
   });
 });

@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import {
+  CACHED_PAGES_NOTICE,
   type DocumentSections,
   type MachineReport,
   type MachineState,
@@ -10,10 +11,18 @@ import {
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Accounts, SitePort } from '#libs/host';
-import { poolsDirectoryOf, WEB_USER, type WebPlaces } from '#libs/sites';
+import {
+  pagesDirectoryOf,
+  poolsDirectoryOf,
+  storeLinksOf,
+  storeSocketsOf,
+  WEB_USER,
+  type WebPlaces,
+} from '#libs/sites';
 import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
+import { servesCachedPages } from '../shared/site-states.js';
 import { StateDirectory } from '../shared/state-directory.js';
 import type { StoreStates } from '../storage/store-states.js';
 import { CertificateFiles } from '../https/certificate-files.js';
@@ -36,6 +45,7 @@ import type { SiteRecords } from './site-records.js';
 import { SiteReports } from './site-reports.js';
 import { SiteServing } from './site-serving.js';
 import { SiteSteps } from './site-steps.js';
+import { linkStoreNames } from './store-links.js';
 import { waitUntilNoVisitors } from './visitor-drain.js';
 import type { WebServers } from './web-servers.js';
 import type { WaitingRoom } from './waiting-room.js';
@@ -123,7 +133,7 @@ export class SitesPart implements MachinePart {
   private listHash: string | undefined;
   private sections: DocumentSections = {};
   private last: LastCheck | null = null;
-  /** Whether nginx or the PHP launcher was not running at the end of the last full check. */
+  /** Whether an nginx or the PHP launcher was not running at the end of the last full check. */
   private wasServerMissing = false;
   private preparedAtMs = Number.NEGATIVE_INFINITY;
   /** When each unavailable store became unavailable, by store name. */
@@ -150,6 +160,10 @@ export class SitesPart implements MachinePart {
     this.outside = new ExternalDirectories(port, options.storesFolder, options.log);
     this.proxyPorts = new ProxyPorts(port, places);
     this.oldCopies = new OldCopies(options);
+  }
+
+  get storeServers(): WebServers['stores'] {
+    return this.options.servers.stores;
   }
 
   async load(): Promise<void> {
@@ -186,7 +200,7 @@ export class SitesPart implements MachinePart {
   /** Fails the health page because the node shuts down, and keeps serving until the directors send no more visitors. */
   async drain(): Promise<void> {
     const { servers, clock } = this.options;
-    if (!(await servers.isRunning('nginx'))) return;
+    if (!(await servers.front.isRunning())) return;
     await this.health.failPermanently(SHUTDOWN_NOTICES.appServer);
     await waitUntilNoVisitors(() => servers.accessLogBytes(), clock);
   }
@@ -198,18 +212,15 @@ export class SitesPart implements MachinePart {
   async drainAfterStoreMove(document: Pick<MachineState, 'messages' | 'hasDirectorBefore4'> | null): Promise<void> {
     const { servers, clock } = this.options;
     const mayHaveOldDirector = (document?.messages ?? 1) < 4 || document?.hasDirectorBefore4 === true;
-    if (!mayHaveOldDirector || !(await servers.isRunning('nginx'))) return;
+    if (!mayHaveOldDirector || !(await servers.front.isRunning())) return;
     await clock.sleep(PEER_RECOVERY_MS);
     await this.drain();
   }
 
   /** Lets the open requests end, and stops the servers. The next reconciliation would start them again. */
   async stopServers(): Promise<void> {
-    const { servers } = this.options;
     this.htaccess.stop();
-    if (await servers.isRunning('nginx')) await servers.end('nginx', LAST_REQUESTS_SECONDS);
-    if (await servers.isRunning('php-launcher')) await servers.end('php-launcher');
-    if (await servers.isRunning('mail-submitter')) await servers.end('mail-submitter');
+    await this.options.servers.end(LAST_REQUESTS_SECONDS);
   }
 
   async reconcile(document: MachineState | null): Promise<PartResult> {
@@ -276,10 +287,13 @@ export class SitesPart implements MachinePart {
       await this.prepareDirectories(group);
       this.preparedAtMs = clock.monotonicMs();
     }
-    if (!wantsVisitors) await this.health.write(inWords(troubles));
+    // The health page fails for an awaited store too, so that visitors go to the nodes that reach it.
+    const notice = served.some(servesCachedPages) ? `${CACHED_PAGES_NOTICE}\n` : '';
+    if (!wantsVisitors) await this.health.write(notice + inWords(troubles));
     await servers.renew();
-    if (!(await servers.isRunning('nginx'))) await freePorts(places, port, records, steps);
+    if (!(await servers.front.isRunning())) await freePorts(places, port, records, steps);
 
+    await linkStoreNames(port, places, served);
     const plan = await this.plan(served, accounts);
     const reachable = served.filter(({ id, store }) => !plan.faults.has(id) && !troubles.has(store));
     await this.oldCopies.close(served);
@@ -296,6 +310,7 @@ export class SitesPart implements MachinePart {
       programs,
       mailRelay !== undefined,
     );
+    servers.stores.canConfine = this.sandboxes.isAvailable;
     const { apache } = programs;
     const web = webOfSites(served, {
       apacheOf: ({ id, usesApache }) =>
@@ -307,8 +322,7 @@ export class SitesPart implements MachinePart {
       accessRulesOf: (id) => this.htaccess.rulesOf(id),
       phpProgramOf: (site) => findPhpProgram(programs, site),
       hasCertificate: (id) => this.certificates.has(id),
-      // The health page fails for an awaited store too, so that visitors go to the nodes that reach it.
-      troubleWith: (store) => (awaited.has(store) ? null : (troubles.get(store) ?? null)),
+      stateOfStore: (store) => (awaited.has(store) ? 'awaited' : troubles.has(store) ? 'failed' : 'working'),
     });
     const mailFailures = await this.mail.apply(mailRelay, served, programs);
     await this.options.waitingRoom.open(web.waiting, (user) => ({
@@ -316,16 +330,17 @@ export class SitesPart implements MachinePart {
       gid: web.apaches.find((one) => one.user === user)?.uid ?? 0,
     }));
     const { challenges, trustedProxies = [] } = this.sections;
-    const usable = await this.proxyPorts.selectUsable(trustedProxies, await servers.isRunning('nginx'));
-    const { failures, withoutNginx, withoutPhp, refused } = await this.serving.serve(
+    const usable = await this.proxyPorts.selectUsable(trustedProxies, await servers.front.isRunning());
+    const { failures, withoutNginx, withoutStoreNginx, withoutPhp, refused } = await this.serving.serve(
       web,
       steps,
       challenges,
       usable.proxies,
     );
-    this.wasServerMissing = withoutNginx !== null || withoutPhp !== null;
+    this.wasServerMissing = withoutNginx !== null || withoutPhp !== null || withoutStoreNginx.size > 0;
     // Until nginx has the new configuration, the sites of a store that has returned still answer 503.
-    if (wantsVisitors) await this.health.write(withoutPhp, inWords(troubles) || undefined);
+    if (wantsVisitors)
+      await this.health.write(withoutPhp ?? (inWords(withoutStoreNginx) || null), inWords(troubles) || undefined);
     await this.options.waitingRoom.keep(web.waiting);
     if (this.hasLongTroubleEnded(troubles, awaited)) await servers.freePools();
     const quiet = served.filter(({ id, state }) => state !== 'active' && !faults.has(id));
@@ -352,7 +367,7 @@ export class SitesPart implements MachinePart {
     const failing = ({ id, user, store, state, php, usesApache = false }: ServedSite): string | null =>
       withoutNginx ??
       ofSites.get(id) ??
-      (state === 'suspended' ? null : troubles.get(store)) ??
+      (state === 'suspended' ? null : (troubles.get(store) ?? withoutStoreNginx.get(store))) ??
       refused.get(user) ??
       lacking.get(id) ??
       ((php || usesApache) && state === 'active' ? withoutPhp : null);
@@ -453,12 +468,14 @@ export class SitesPart implements MachinePart {
       `${places.run}/doors`,
       `${places.run}/waiting`,
       `${places.run}/health`,
+      storeLinksOf(places),
       `${places.state}/log`,
       phpLogDirectoryOf(places),
     ]) {
       await port.makeFolder(folder);
     }
-    await port.makeFolder(`${places.run}/tls`, group);
+    for (const folder of [`${places.run}/tls`, storeSocketsOf(places), pagesDirectoryOf(places)])
+      await port.makeFolder(folder, group);
     if ((await port.entries(`${places.run}/tls`)).has('unknown.pem')) return;
     await port.share(this.certificates.pathOf('unknown'), await ownCertificate(), group);
   }
@@ -471,7 +488,7 @@ export class SitesPart implements MachinePart {
     const steps: string[] = ['stop nginx and PHP-FPM'];
     try {
       await this.htaccess.setSites([], []);
-      await servers.stop();
+      await servers.remove();
       await this.options.waitingRoom.keep([]);
       await this.endWriters([], [...this.made().values()]);
       await this.steps.applyAll((await this.plan([], await port.accounts())).removals, steps);

@@ -1,12 +1,12 @@
 import { databaseSocketPath, type ServedSite } from '#libs/contracts';
-import type { AccessRules, PhpPool, SiteApache, SiteMode, WebSite } from '#libs/sites';
+import type { AccessRules, PhpPool, SiteApache, SiteMode, StoreState, WebSite } from '#libs/sites';
+import { isBeingMoved, servesCachedPages } from '../shared/site-states.js';
 import { limitsOf } from './php/resource-limits.js';
 
 export interface SiteCircumstances {
   /** Why a site cannot be served, by its id. */
   readonly faults: ReadonlyMap<string, string>;
-  /** Returns what is wrong with a store, or null if it works. */
-  readonly troubleWith: (store: string) => string | null;
+  readonly stateOfStore: (store: string) => StoreState;
   /** Returns the path of the site's PHP-FPM, or null if its version is not installed. */
   readonly phpProgramOf: (site: ServedSite) => string | null;
   /** Returns null if the site does not use Apache, or if Apache is not installed. */
@@ -26,6 +26,8 @@ export interface Web {
   readonly apaches: readonly SiteApache[];
   /** The users of paused sites, whose PHP requests wait until the site resumes. */
   readonly waiting: readonly string[];
+  /** The users of the sites that are about to move, or have just moved, to another store. */
+  readonly moving: ReadonlySet<string>;
   /** Errors about domains that an earlier site already has, by the id of the later site. */
   readonly doubles: ReadonlyMap<string, string>;
 }
@@ -56,6 +58,9 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
       user: site.user,
       domains,
       mode: modeOf(site, circumstances),
+      store: site.store,
+      storeState: circumstances.stateOfStore(site.store),
+      ...(servesCachedPages(site) ? { usesPageCache: true } : {}),
       certificate: hasCertificate ? site.id : null,
       redirect: site.tls?.redirect ?? false,
       uncoveredDomains: site.tls?.uncoveredDomains,
@@ -89,7 +94,8 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
     });
     if (site.state === 'paused') waiting.push(site.user);
   }
-  return { sites, pools, apaches, waiting, doubles };
+  const moving = new Set(served.filter(isBeingMoved).map(({ user }) => user));
+  return { sites, pools, apaches, waiting, moving, doubles };
 }
 
 const planMailClients = (
@@ -107,10 +113,10 @@ function planApache(site: ServedSite, { apacheOf }: SiteCircumstances): SiteApac
   return { ...apache, user, uid, threads, hasPhp: php, documentRoot };
 }
 
-function modeOf(site: ServedSite, { faults, troubleWith, phpProgramOf }: SiteCircumstances): SiteMode {
-  const { id, state, php, store } = site;
+function modeOf(site: ServedSite, { faults, phpProgramOf }: SiteCircumstances): SiteMode {
+  const { id, state, php } = site;
   if (state === 'suspended') return 'suspended';
-  if (site.awaitsRecovery === true || faults.has(id) || troubleWith(store) !== null) return 'unavailable';
+  if (site.awaitsRecovery === true || faults.has(id)) return 'unavailable';
   if (!php) return 'static';
   return phpProgramOf(site) === null ? 'paused' : 'php';
 }

@@ -58,6 +58,7 @@ export class WebRig {
   readonly port = new HereWithoutUsers(new SpawnRunner());
   readonly places: WebPlaces;
   readonly clock = { ...systemClock };
+  readonly stores = new SeenStores();
   part: SitesPart;
   /** The relay in the next document. */
   mailRelay: ServedMailRelay | undefined;
@@ -77,10 +78,12 @@ export class WebRig {
       state,
       run,
       www,
+      cache: join(root, 'cache'),
       proxyProtocol,
       http: [`127.0.0.1:${httpPort}`],
       https: [`127.0.0.1:${httpsPort}`],
     };
+    this.stores.see('s1', null);
     this.part = this.createPart();
   }
 
@@ -88,6 +91,7 @@ export class WebRig {
     // Not in /tmp, of which each site gets its own.
     const root = await mkdtemp('/run/directorate-test-');
     await chmod(root, 0o755);
+    await mkdir(join(root, 'stores/s1'), { recursive: true });
     const proxyPorts = { http: await freePort(), https: await freePort() };
     const rig = new WebRig(root, await freePort(), await freePort(), proxyPorts);
     await rig.part.load();
@@ -163,9 +167,7 @@ export class WebRig {
   }
 
   private createPart(): SitesPart {
-    const { port, places, root, clock } = this;
-    const stores = new SeenStores();
-    stores.see('s1', null);
+    const { port, places, root, clock, stores } = this;
     const processes = new WithSharedMounts();
     const supervision = { random: () => 0.5, bootId: 'boot', places, onChange: () => undefined };
     return new SitesPart({
@@ -177,7 +179,7 @@ export class WebRig {
       log: console,
       waitingRoom: new WaitingRoom(`${places.run}/waiting`, poolsDirectoryOf(places)),
       records: new SiteRecords(new StateDirectory(root)),
-      servers: new WebServers({ port, processes, clock, ...supervision }),
+      servers: new WebServers({ port, processes, clock, storesFolder: join(root, 'stores'), ...supervision }),
       ownCertificate: async () => {
         const own = await createSelfSigned({ commonName: 'node-1', now: new Date(), days: 30 });
         return `${own.certificatePem}\n${own.keyPem}`;

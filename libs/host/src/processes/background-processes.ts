@@ -87,6 +87,15 @@ export class BackgroundProcesses {
     return this.leaderWith('cmdline', (texts) => texts.some((text) => text.split(/[\s()]/).includes(file)));
   }
 
+  /** bubblewrap stays the parent of its program, and passes no signal on. Any other process is returned as it is. */
+  async findBehindBubblewrap(process: BackgroundProcess): Promise<BackgroundProcess> {
+    if ((await statOf(process.pid))?.name !== 'bwrap') return process;
+    const children = await readFile(`/proc/${process.pid}/task/${process.pid}/children`, 'utf8').catch(() => '');
+    const pid = Number.parseInt(children, 10);
+    const child = await statOf(pid);
+    return child === null ? process : { pid, startTime: child.startTime };
+  }
+
   isOutdated({ pid }: Pick<BackgroundProcess, 'pid'>): Promise<boolean> {
     return isOutdated(pid);
   }

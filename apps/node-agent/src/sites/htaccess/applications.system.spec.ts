@@ -5,7 +5,7 @@ import { promisify } from 'node:util';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
-import { renderNginx, translateHtaccess } from '#libs/sites';
+import { renderStoreNginx, translateHtaccess } from '#libs/sites';
 import { canServe, WebRig } from '../../testing/web-rig.js';
 
 const SOON = { timeout: 30_000, interval: 100 };
@@ -271,13 +271,15 @@ describe.skipIf(!canServe)('applications on nginx', { timeout: 60_000 }, () => {
         mode: 'php' as const,
         certificate: null,
         redirect: false,
+        store: 'trial',
+        storeState: 'working' as const,
         accessRules,
       };
     });
     expect(many.filter(({ accessRules }) => accessRules.byHost.length > 0).length).toBeGreaterThan(300);
     const state = join(rig.root, 'trial');
     await mkdir(join(state, 'log'), { recursive: true });
-    await writeFile(join(state, 'nginx.conf'), renderNginx(many, { ...rig.places, state }).text);
+    await writeFile(join(state, 'nginx.conf'), renderStoreNginx('trial', many, { ...rig.places, state }));
     const { stderr } = await promisify(execFile)('/usr/sbin/nginx', ['-t', '-c', join(state, 'nginx.conf')]);
     expect(stderr).toMatch(/test is successful/);
   });

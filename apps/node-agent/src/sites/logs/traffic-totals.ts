@@ -20,13 +20,16 @@ export class TrafficTotals {
   add(siteId: string, requests: readonly AccessEntry[]): void {
     this.revision += 1;
     let [dayNumber, total]: [number, DailyTraffic | null] = [0, null];
-    for (const { atMs, receivedBytes, sentBytes } of requests) {
+    for (const { atMs, receivedBytes, sentBytes, cacheResult } of requests) {
       if (total === null || Math.floor(atMs / DAY_MS) !== dayNumber) {
         [dayNumber, total] = [Math.floor(atMs / DAY_MS), this.touch(siteId, dayOf(atMs))];
       }
       total.requests += 1;
       total.receivedBytes += receivedBytes;
       total.sentBytes += sentBytes;
+      if (cacheResult === undefined) continue;
+      total.pageRequests = (total.pageRequests ?? 0) + 1;
+      total.cacheHits = (total.cacheHits ?? 0) + Number(cacheResult === 'hit');
     }
   }
 

@@ -38,7 +38,8 @@ export class OutgoingMail {
     if (relay === undefined) {
       this.state = 'off';
       if (!(await port.entries(directory)).has(CRON_INI)) return [];
-      await servers.discard('mail-submitter');
+      await servers.submitter.end();
+      await servers.submitter.remove();
       await port.remove(`${directory}/${CRON_INI}`);
       return [];
     }
@@ -50,8 +51,8 @@ export class OutgoingMail {
       .filter(({ state }) => state !== 'suspended')
       .map((site) => ({ ...site, mailsPerHour: limitsOf(site).mailsPerHour }));
     const settings = { directory, logDirectory: phpLogDirectoryOf(places) };
-    await servers.configure('mail-submitter', renderSubmitterTable(settings, relay, sites));
-    const failures = await servers.start('mail-submitter');
+    await servers.submitter.configure(renderSubmitterTable(settings, relay, sites));
+    const failures = await servers.submitter.start();
     if (failures.length === 0)
       await until(async () => (await port.entries(directory)).has('submit.sock'), START_SECONDS, this.clock);
     return failures;

@@ -1,0 +1,216 @@
+import { createHash } from 'node:crypto';
+import type { BackgroundProcess, SitePort } from '#libs/host';
+import { Daemon, type DaemonHome } from '../daemons/daemon.js';
+import { CHEAP_RESTART, type Probe } from '../daemons/probe.js';
+import type { ProgramCommand, ProcessPort } from '../daemons/supervised-program.js';
+import type { Failure } from '../machine-state/part.js';
+import { Mutex } from '../shared/mutex.js';
+import type { StateDirectory } from '../shared/state-directory.js';
+import { until } from '../shared/until.js';
+import type { LoadedConfigurations } from './loaded-configurations.js';
+
+type ServerSignal = 'SIGHUP' | 'SIGUSR2' | 'SIGQUIT';
+
+export interface ServerProcesses extends ProcessPort {
+  signalLeader(target: BackgroundProcess, signal: ServerSignal): Promise<void>;
+  findByFile(file: string): Promise<BackgroundProcess | null>;
+  findBehindBubblewrap(process: BackgroundProcess): Promise<BackgroundProcess>;
+  isOutdated(process: Pick<BackgroundProcess, 'pid'>): Promise<boolean>;
+}
+
+export interface ServerDefinition {
+  readonly name: string;
+  /** The Perl program, for a server that is part of the agent. Such a server starts itself again on SIGUSR2. */
+  readonly script?: string;
+  readonly probe: Pick<Probe, 'ask' | 'excusedBy'>;
+  readonly killsWorkers?: boolean;
+  /** Called before each start. Returns the command line that starts the server in place of `argv`. */
+  readonly prepareStart?: (argv: ProgramCommand['argv']) => Promise<ProgramCommand['argv']>;
+  /** Whether a server that was asked to quit has let go of its address. By default, that takes a moment. */
+  readonly hasStoppedListening?: () => Promise<boolean>;
+}
+
+/** What all web servers of a node share. */
+export interface ServerHome extends DaemonHome {
+  readonly port: SitePort;
+  readonly processes: ServerProcesses;
+  readonly directory: StateDirectory;
+  /** Returns null if nginx is not installed. */
+  readonly nginx: () => string | null;
+  readonly loaded: LoadedConfigurations;
+}
+
+const STOP_SECONDS = 10;
+const RELEASE_MS = 100;
+
+/** One of the programs that serve sites. It has one configuration file, and reloads it without interrupting service. */
+export class WebServer {
+  readonly name: string;
+  /** Whether the server should be running. */
+  private isWanted = false;
+  private readonly file: string;
+  private readonly daemon: Daemon;
+  /** A store's nginx is also replaced from outside the reconciler. */
+  private readonly mutex = new Mutex();
+  private text: string | null = null;
+
+  constructor(
+    private readonly home: ServerHome,
+    private readonly definition: ServerDefinition,
+  ) {
+    const { name, probe, killsWorkers = false, prepareStart } = definition;
+    this.name = name;
+    this.file = `${name}.conf`;
+    this.daemon = new Daemon(home, {
+      name,
+      command: async () => {
+        const argv = this.commandOf(this.file);
+        if (argv === null) throw new Error('the program is not installed');
+        return { argv: (await prepareStart?.(argv)) ?? argv };
+      },
+      stopTimeoutSeconds: STOP_SECONDS,
+      killsWorkers,
+      probe: { ...CHEAP_RESTART, ...probe },
+    });
+  }
+
+  async load(): Promise<void> {
+    const { directory, records, processes } = this.home;
+    const { name } = this.definition;
+    this.text = await directory.read(this.file);
+    if (this.text !== null && records.process(name) === null) {
+      // The server may have been started just before the agent exited, too late to be recorded.
+      const found = await processes.findByFile(directory.pathOf(this.file));
+      if (found !== null) await records.setProcess(name, found);
+    }
+    // Keep a running server until the desired state is known.
+    this.isWanted = records.process(name) !== null;
+  }
+
+  isRunning(): Promise<boolean> {
+    return this.daemon.isRunning();
+  }
+
+  /** Installs a configuration if the server's own test accepts it. Otherwise returns the server's error message. */
+  async configure(text: string): Promise<{ readonly hasChanged: boolean; readonly objection: string | null }> {
+    if (this.text === text) return { hasChanged: false, objection: null };
+    const { directory, port } = this.home;
+    const { name, script } = this.definition;
+    const trial = `trial-${this.file}`;
+    const [program, ...args] = this.commandOf(trial) ?? [];
+    if (program === undefined) return { hasChanged: false, objection: `${name} is not installed` };
+    await directory.write(trial, text);
+    if (script !== undefined) await directory.write(`${name}.pl`, script);
+    const objection = script === undefined ? await port.objection(program, ['-t', ...args]) : null;
+    if (objection !== null) {
+      await directory.remove(trial);
+      return { hasChanged: false, objection };
+    }
+    await directory.replace(this.file, trial);
+    this.text = text;
+    return { hasChanged: true, objection: null };
+  }
+
+  /**
+   * Starts or reloads the server with its current configuration, and returns any failures. A server without a
+   * configuration is not started.
+   */
+  start(): Promise<readonly Failure[]> {
+    return this.mutex.run(async () => {
+      if (this.text === null) return [];
+      this.isWanted = true;
+      const former = this.daemon.recordedProcess();
+      const failures = await this.daemon.run();
+      await this.reloadIfChanged(this.text, former);
+      return failures;
+    });
+  }
+
+  /** Restarts the server if it has exited or hangs. */
+  watch(): Promise<readonly Failure[]> {
+    return this.mutex.run(async () => (this.isWanted ? this.daemon.run() : []));
+  }
+
+  /** Starts a new nginx in place of the running one, which gets a few seconds to finish its requests. */
+  async replace(): Promise<void> {
+    const { processes, clock } = this.home;
+    const former = await this.daemon.findProcess();
+    if (former === null || !this.isWanted) return;
+    await this.retire();
+    void clock.sleep(STOP_SECONDS * 1000).then(() => processes.signal(former, 'SIGKILL'));
+    await this.start();
+  }
+
+  /** Stops the server gracefully. Requests that are still open after `waitSeconds` are cut off. */
+  async end(waitSeconds = STOP_SECONDS): Promise<void> {
+    const { processes, records, clock } = this.home;
+    this.isWanted = false;
+    const process = this.daemon.recordedProcess();
+    if (process !== null) {
+      await this.signal('SIGQUIT');
+      const hasExited = await until(async () => !(await processes.isAlive(process)), waitSeconds, clock);
+      // Forget the process, or the supervisor would treat its exit as a crash.
+      if (hasExited) await records.setProcess(this.name, null);
+    }
+    await this.daemon.stop();
+  }
+
+  /** Stops the server at once, and removes its configuration, which may contain a password. */
+  async remove(): Promise<readonly Failure[]> {
+    this.isWanted = false;
+    const failures = await this.daemon.stop();
+    if (failures.length > 0) return failures;
+    await this.home.directory.remove(this.file);
+    this.text = null;
+    return [];
+  }
+
+  async signal(signal: ServerSignal): Promise<void> {
+    const master = await this.findMaster();
+    if (master !== null) await this.home.processes.signalLeader(master, signal);
+  }
+
+  /** Restarts the server if an upgrade has replaced its binary or libraries, because the old code may have a security hole. */
+  async renew(): Promise<void> {
+    const master = this.isWanted ? await this.findMaster() : null;
+    if (master === null || !(await this.home.processes.isOutdated(master))) return;
+    await (this.definition.script === undefined ? this.retire() : this.signal('SIGUSR2'));
+  }
+
+  /** nginx releases its addresses at once, and exits when its open requests are done. The next start replaces it. */
+  private retire(): Promise<void> {
+    const { records, clock } = this.home;
+    const { hasStoppedListening } = this.definition;
+    return this.mutex.run(async () => {
+      await this.signal('SIGQUIT');
+      await records.setProcess(this.name, null);
+      if (hasStoppedListening === undefined) await clock.sleep(RELEASE_MS);
+      else await until(hasStoppedListening, STOP_SECONDS, clock);
+    });
+  }
+
+  private async findMaster(): Promise<BackgroundProcess | null> {
+    const process = await this.daemon.findProcess();
+    return process && this.home.processes.findBehindBubblewrap(process);
+  }
+
+  private async reloadIfChanged(text: string, former: BackgroundProcess | null): Promise<void> {
+    const process = this.daemon.recordedProcess();
+    if (process === null) return;
+    const state = `${process.pid} ${process.startTime} ${createHash('sha256').update(text).digest('hex')}`;
+    const { loaded } = this.home;
+    if (loaded.has(this.name, state)) return;
+    // A server that has just started has already read the configuration.
+    if (former?.pid === process.pid && former.startTime === process.startTime) await this.signal('SIGHUP');
+    await loaded.record(this.name, state);
+  }
+
+  /** Returns null if the server is not installed. */
+  private commandOf(file: string): ProgramCommand['argv'] | null {
+    const { directory } = this.home;
+    const { name, script } = this.definition;
+    if (script !== undefined) return ['/usr/bin/perl', directory.pathOf(`${name}.pl`), directory.pathOf(file)];
+    const nginx = this.home.nginx();
+    return nginx === null ? null : [nginx, '-c', directory.pathOf(file)];
+  }
+}

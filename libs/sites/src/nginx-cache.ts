@@ -1,0 +1,206 @@
+import { createHash } from 'node:crypto';
+import { keyOf } from './nginx-paths.js';
+import type { VisitorVariables } from './nginx-visitor.js';
+import { generationLinkOf, PAGE_CACHE, pagesDirectoryOf, STORING_SWITCH } from './page-cache.js';
+import type { WebPlaces, WebSite } from './site.js';
+import { word } from './word.js';
+
+/** The response header with which an application allows the cache to store a page, and gives its lifetime. */
+const PERMIT_HEADER = 'X-Page-Cache-Seconds';
+/** The header in which the nginx of a store marks the responses of PHP, for the hit rate. */
+const PAGE_HEADER = 'X-Directorate-Page';
+
+/** Cookies that only scripts in the browser read. Any other cookie may make a page personal. */
+const ANALYTICS_COOKIE = String.raw`_ga(?:_\w+)?|_gid|_gat[\w-]*|_gac_[\w-]+|_gcl_\w+|__utm[a-z]|__gads|__gpi|__eoi|_fb[pc]|_pk_[\w.]+|_hj\w+|_cl[cs]k|_uet[sv]id|_ym_\w+|_ttp|_pin_unauth|sbjs_\w+|tk_\w+|__cf_bm|_cfuvid|cf_clearance`;
+
+/** A request with one of these headers may be a login, may ask for another page than its URL, or wants only a part. */
+const BYPASSING_HEADERS = `authorization proxy-authorization x-api-key api-key apikey x-auth-token x-access-token
+  x-auth-key x-token x-wp-nonce x-requested-with x-http-method-override x-original-url x-rewrite-url range content-type
+  content-length transfer-encoding`.split(/\s+/);
+
+/** Applications build links from these headers, so each value has its own copy of a page. */
+const KEYED_HEADERS = ['x-forwarded-host', 'x-forwarded-proto', 'x-forwarded-port', 'forwarded', 'origin'];
+
+/** The files that a page needs to look right. */
+const ASSET = String.raw`\.(?:css|m?js|woff2?|ttf|otf|svg|png|jpe?g|gif|webp|avif|ico)\z`;
+
+const toVariable = (header: string): string => `$http_${header.replaceAll('-', '_')}`;
+const zoneOf = ({ user }: Pick<WebSite, 'user'>): string => `site_${word(user)}`;
+
+const selectCached = (sites: readonly WebSite[]): WebSite[] => sites.filter((site) => site.usesPageCache === true);
+
+/**
+ * Names the settings and rules of a site. The name is part of the cache key, so a new password or redirect applies to
+ * cached pages, too. The two nginx reload one after the other, so nothing is stored until both have the same name.
+ */
+const nameSettings = (site: WebSite): string =>
+  createHash('sha256')
+    .update(JSON.stringify({ ...site, storeState: undefined }))
+    .digest('hex')
+    .slice(0, 16);
+
+/** Each site has a cache of its own, so that it can displace only its own pages. */
+const renderZone = (site: WebSite, places: WebPlaces): string =>
+  `proxy_cache_path ${word(pagesDirectoryOf(places))}/${word(site.user)} keys_zone=${zoneOf(site)}:1m levels=1 use_temp_path=off` +
+  ` max_size=${PAGE_CACHE.siteMegabytes}m inactive=${PAGE_CACHE.generationHours}h;`;
+
+/**
+ * Renders the caches of the front, and the maps that choose a request's location. `$directorate_cache_location` is
+ * empty if the request must bypass the cache.
+ */
+export function renderCacheMaps(sites: readonly WebSite[], places: WebPlaces): string[] {
+  const cached = selectCached(sites);
+  return [
+    ...cached.map((site) => renderZone(site, places)),
+    'map $directorate_user $directorate_zone {',
+    '  default "";',
+    ...cached.map((site) => `  ${keyOf(site)} ${zoneOf(site)};`),
+    '}',
+    'map $directorate_user $directorate_settings {',
+    '  default -;',
+    ...cached.map((site) => `  ${keyOf(site)} ${nameSettings(site)};`),
+    '}',
+    ...String.raw`map $http_cookie $directorate_personal {
+  default personal;
+  "" "";
+  "~^(?: *(?:${ANALYTICS_COOKIE})=[^;,]*(?:;|\z))++ *\z" "";
+}
+map "$request_method$directorate_personal${BYPASSING_HEADERS.map(toVariable).join('')}" $directorate_anonymous_location {
+  default "";
+  GET $directorate_store_location;
+  HEAD $directorate_store_location;
+}
+map $directorate_store_state $directorate_store_location {
+  default /.directorate-outage;
+  working $directorate_uri_location;
+}
+map $is_args$uri $directorate_uri_location {
+  default /.directorate-page;
+  "~*${ASSET}" /.directorate-asset;
+  "~^\?|\.php|/wp-json/" /.directorate-script;
+}
+map $directorate_zone $directorate_cache_location {
+  default $directorate_anonymous_location;
+  "" "";
+}
+map $http_accept_encoding $directorate_encoding {
+  default "";
+  "~*\bgzip(?! *; *q=0(?:\.0*)?(?![.\d]))" gzip;
+}
+# All browsers get the same page. Other clients may be asking for another format.
+map $http_accept $directorate_format {
+  default $http_accept;
+  "~^text/html,(?!.*(?:json|markdown))" html;
+}
+map "$upstream_http_x_directorate_page $upstream_cache_status" $directorate_page_result {
+  default -;
+  "~^1 (?:HIT|STALE|UPDATING)" hit;
+  "~^1 " miss;
+}
+map $directorate_zone $directorate_cache_result {
+  default $directorate_page_result;
+  "" -;
+}
+proxy_hide_header ${PAGE_HEADER};`.split('\n'),
+  ];
+}
+
+/**
+ * Renders the front's locations that use the cache. The key contains the target of the site's generation link, so a new
+ * target purges the site at once, including the pages that PHP is still working on.
+ */
+export function renderCacheLocations(
+  places: WebPlaces,
+  visitor: VisitorVariables,
+  hopHeaders: readonly string[],
+): string[] {
+  const key = `$realpath_root $directorate_settings ${visitor.scheme} $directorate_host $request_uri $directorate_encoding $directorate_format`;
+  const location = (name: string, upstream: string, own: readonly string[]): string[] => [
+    `  location = /.directorate-${name} {`,
+    ...[
+      'internal;',
+      `root ${generationLinkOf({ run: word(places.run) }, '$directorate_user')};`,
+      'proxy_cache $directorate_zone;',
+      // No header can contain a line break, so no two requests have the same key.
+      `proxy_cache_key "${[key, ...KEYED_HEADERS.map(toVariable)].join(String.raw`\n`)}";`,
+      'proxy_cache_use_stale updating error timeout http_500 http_502 http_503 http_504;',
+      // The nginx of the store has judged these headers, and gives the lifetime in X-Accel-Expires.
+      'proxy_ignore_headers Cache-Control Expires Vary;',
+      'open_file_cache max=1000 inactive=20s;',
+      ...hopHeaders,
+      'proxy_set_header Cookie "";',
+      'proxy_set_header Accept-Encoding $directorate_encoding;',
+      'add_header X-Page-Cache $upstream_cache_status always;',
+      ...own,
+      `proxy_pass http://${upstream}$request_uri;`,
+    ].map((line) => `    ${line}`),
+    '  }',
+  ];
+  return [
+    '  # Simultaneous visitors of a page that is not stored yet wait for the first one.',
+    ...location('page', '$directorate_store', ['proxy_cache_lock on;', 'proxy_cache_lock_timeout 2s;']),
+    '  # These pages are seldom stored, so their visitors would wait for each other in vain.',
+    ...location('script', '$directorate_store', []),
+    '  # Assets expire quickly. A store that has just stopped answering must not delay them.',
+    ...location('asset', '$directorate_store', [
+      'proxy_cache_revalidate on;',
+      'proxy_read_timeout 3s;',
+      'error_page 502 504 = @directorate_wait;',
+    ]),
+    '  # This upstream fails at once, which makes nginx answer with an expired copy.',
+    ...location('outage', 'directorate_nobody', [
+      `error_log ${word(places.state)}/log/error.log crit;`,
+      'error_page 502 = @directorate_wait;',
+    ]),
+  ];
+}
+
+/**
+ * Renders the part with which the nginx of a store tells the front for how long it may store a response.
+ *
+ * nginx before 1.23 obeys only the last `Vary` line of a response, and shows only the first in a variable. So a page
+ * with `Vary` needs the application's explicit permit, and the front keeps no variants beyond those in its key.
+ */
+export function renderCachePermit(
+  sites: readonly WebSite[],
+  places: WebPlaces,
+): { readonly maps: string[]; readonly rule: string[] } {
+  const { pageSeconds, fileSeconds } = PAGE_CACHE;
+  // One lookup proves both that the site has a generation and that the disk has space.
+  const switchOf = ({ user }: WebSite): string => `${word(generationLinkOf(places, user))}/../${STORING_SWITCH}`;
+  const switches = selectCached(sites).map((site) => `  "${word(site.user)} ${nameSettings(site)}" ${switchOf(site)};`);
+  const maps = String.raw`map "$directorate_user $directorate_settings" $directorate_storing_switch {
+${['  default /.directorate-none;', ...switches].join('\n')}
+}
+map "$upstream_http_x_page_cache_seconds|$upstream_http_vary|$sent_http_cache_control" $directorate_wish {
+  default 0;
+  "~*\|[^|]*\|.*\b(?:private|no-store|no-cache)\b" 0;
+  "~*^(?<wish>\d+)\|(?:[ ,]*(?:accept-encoding|accept|cookie|origin)(?![\w-]))*+\|" $wish;
+  "~*^\|\|.*\bs-maxage=(?<wish>\d+)" $wish;
+  "~*^\|\|(?=.*\bpublic\b).*\bmax-age=(?<wish>\d+)" $wish;
+}
+map $directorate_wish $directorate_page_seconds {
+  default ${pageSeconds};
+  "~^[0-5]?\d?\d\z" $directorate_wish;
+}
+# A response without an upstream is a file. Large files would displace the pages.
+map "$directorate_storing $status $upstream_status $sent_http_content_length $upstream_http_set_cookie" $directorate_seconds {
+  default 0;
+  "~^on 200 200 \d* \z" $directorate_page_seconds;
+  "~^on 200  1?\d{1,6} \z" ${fileSeconds};
+  "~^on 304  " ${fileSeconds};
+}
+map $upstream_status $directorate_is_page {
+  default 1;
+  "" "";
+}
+fastcgi_hide_header ${PERMIT_HEADER};
+fastcgi_hide_header ${PAGE_HEADER};`;
+  const rule = `  set $directorate_storing off;
+  if (-f $directorate_storing_switch) {
+    set $directorate_storing on;
+  }
+  add_header X-Accel-Expires $directorate_seconds;
+  add_header ${PAGE_HEADER} $directorate_is_page always;`;
+  return { maps: maps.split('\n'), rule: rule.split('\n') };
+}

@@ -1,0 +1,255 @@
+import { PHP_SOURCE } from './apache.js';
+import { renderApacheProxy } from './nginx-apache.js';
+import { renderCachePermit } from './nginx-cache.js';
+import { FORWARDED_VISITOR, HOP_HEADERS, renderMainContext, storeSocketOf, tableSize } from './nginx-hop.js';
+import { HIDDEN_PATH, keyOf, LIMIT_REQUESTS, PATH_LOCATIONS, REFUSE_CLOSED, renderPathMaps } from './nginx-paths.js';
+import { toCgiName } from './nginx-visitor.js';
+import { PAGES } from './pages.js';
+import type { WebPlaces, WebSite } from './site.js';
+import { word } from './word.js';
+
+const FASTCGI_PARAMETERS: Readonly<Record<string, string>> = {
+  // With the resolved path, PHP runs the new release as soon as a deployment changes a link to the document root.
+  SCRIPT_FILENAME: '$realpath_root$fastcgi_script_name',
+  SCRIPT_NAME: '$fastcgi_script_name',
+  PATH_INFO: '$fastcgi_path_info',
+  DOCUMENT_ROOT: '$realpath_root',
+  DOCUMENT_URI: '$document_uri',
+  REQUEST_URI: '$request_uri',
+  REQUEST_METHOD: '$request_method',
+  REQUEST_SCHEME: FORWARDED_VISITOR.scheme,
+  HTTPS: `${FORWARDED_VISITOR.https} if_not_empty`,
+  QUERY_STRING: '$query_string',
+  CONTENT_TYPE: '$content_type',
+  CONTENT_LENGTH: '$content_length',
+  SERVER_PROTOCOL: FORWARDED_VISITOR.protocol,
+  GATEWAY_INTERFACE: 'CGI/1.1',
+  SERVER_SOFTWARE: 'nginx',
+  REMOTE_ADDR: FORWARDED_VISITOR.address,
+  REMOTE_PORT: FORWARDED_VISITOR.clientPort,
+  SERVER_ADDR: FORWARDED_VISITOR.serverAddress,
+  SERVER_PORT: FORWARDED_VISITOR.serverPort,
+  SERVER_NAME: '$host',
+  HTTP_HOST: '$http_host',
+  REDIRECT_STATUS: '200',
+  // PHP would mistake the Proxy header for the HTTP_PROXY variable.
+  HTTP_PROXY: '""',
+  ...Object.fromEntries(Object.values(HOP_HEADERS).map((name) => [toCgiName(name), '"" if_not_empty'])),
+};
+
+/**
+ * Extensions of files that are usually large. They are read in threads, so that a slow store does not block other
+ * visitors.
+ */
+const LARGE = [
+  '7z',
+  'avi',
+  'bz2',
+  'deb',
+  'dmg',
+  'exe',
+  'flac',
+  'gz',
+  'iso',
+  'm4a',
+  'm4v',
+  'mkv',
+  'mov',
+  'mp3',
+  'mp4',
+  'mpe?g',
+  'msi',
+  'ogg',
+  'ogv',
+  'pdf',
+  'rar',
+  'rpm',
+  'tar',
+  'tgz',
+  'wav',
+  'webm',
+  'wmv',
+  'xz',
+  'zip',
+  'zst',
+];
+
+const COMPRESSED = [
+  'text/plain',
+  'text/css',
+  'text/xml',
+  'text/javascript',
+  'application/javascript',
+  'application/json',
+  'application/xml',
+  'application/rss+xml',
+  'application/atom+xml',
+  'image/svg+xml',
+  'font/ttf',
+  'font/otf',
+];
+
+/** Names the nginx of a store, and its files. */
+export const storeNginxNameOf = (store: string): string => `nginx-store-${store}`;
+
+/**
+ * Renders the configuration of the nginx that reads one store. The front nginx passes requests to it, and names their
+ * site in a header. It refuses a site that is not among `sites`, because it lacks that site's rules.
+ */
+export function renderStoreNginx(store: string, sites: readonly WebSite[], places: WebPlaces): string {
+  const apache = renderApacheProxy(sites, places);
+  const permit = renderCachePermit(sites, places);
+  return [
+    ...head(places, store, sites.length),
+    ...FORWARDED_VISITOR.lines,
+    'map $directorate_user $directorate_site {',
+    '  default "";',
+    ...sites.map((site) => `  ${keyOf(site)} "${word(site.user)} ${site.mode} ";`),
+    '}',
+    'map "$request_method $directorate_user" $directorate_open {',
+    '  default 0;',
+    ...sites.flatMap(({ user, keepsFilesOpen }) => (keepsFilesOpen === true ? [`  "GET ${word(user)}" 1;`] : [])),
+    '}',
+    ...renderPathMaps(sites),
+    ...apache.maps,
+    ...permit.maps,
+    ...server(places, store, [...permit.rule, ...apache.rule]),
+    '}',
+    '',
+  ].join('\n');
+}
+
+function head(places: WebPlaces, store: string, siteCount: number): string[] {
+  return `${renderMainContext(places, storeNginxNameOf(store))}
+http {
+include /etc/nginx/mime.types;
+types {
+  text/javascript mjs;
+  font/ttf ttf;
+  font/otf otf;
+  application/manifest+json webmanifest;
+}
+default_type application/octet-stream;
+access_log off;
+sendfile on;
+server_tokens off;
+keepalive_requests 1000000;
+gzip on;
+gzip_vary on;
+gzip_proxied any;
+gzip_min_length 1024;
+gzip_types ${COMPRESSED.join(' ')};
+# The front has checked the sizes, and has received the whole body.
+client_max_body_size 0;
+large_client_header_buffers 8 16k;
+fastcgi_request_buffering off;
+fastcgi_read_timeout 300s;
+fastcgi_send_timeout 300s;
+# Shops and plugins set many cookies and long headers, which the defaults answer with 502.
+fastcgi_buffers 16 16k;
+fastcgi_buffer_size 64k;
+# An application that streams its response must turn off the buffers of the front, too.
+fastcgi_pass_header X-Accel-Buffering;
+${Object.entries(FASTCGI_PARAMETERS)
+  .map(([name, value]) => `fastcgi_param ${name} ${value};`)
+  .join('\n')}
+limit_conn_zone $directorate_user zone=directorate_requests:1m;
+limit_conn_log_level warn;
+map_hash_bucket_size 512;
+map_hash_max_size ${tableSize(siteCount)};`.split('\n');
+}
+
+/** Renders the part that all sites share. `$directorate_site` is "user mode ", or empty for an unknown site. */
+function server(places: WebPlaces, store: string, rules: readonly string[]): string[] {
+  const [run, www] = [word(places.run), word(places.www)];
+  return `map $uri $directorate_expires {
+  default off;
+  "~*\\.(css|js|mjs)\\z" 1h;
+  "~*\\.(avif|bmp|gif|ico|jpe?g|png|svg|webp|woff2?|ttf|otf|eot|mp3|mp4|ogg|webm)\\z" 7d;
+}
+# Adds Retry-After to our own 503 pages; PHP sets its own headers.
+map "$status $upstream_status" $directorate_retry {
+  default "";
+  "503 " 300;
+}
+server {
+  listen unix:${word(storeSocketOf(places, store))} backlog=4096;
+  server_name _;
+  root ${www}/$directorate_user/html$directorate_root;
+  # Keeps a site from serving the files of another site through a link.
+  disable_symlinks if_not_owner from=${www}/$directorate_user;
+  index index.html index.htm index.php;
+  default_type text/html;
+  add_header Retry-After $directorate_retry always;
+  if ($directorate_site = "") {
+    return 503 '${PAGES.unavailable}';
+  }
+${rules.join('\n')}
+  location = /.directorate-none {
+    internal;
+    # A site without its directory means that the store is not mounted. Caches and search engines would believe a 404.
+    if (!-d ${www}/$directorate_user) {
+      return 503 '${PAGES.unavailable}';
+    }
+    return 404;
+  }
+  ${PATH_LOCATIONS}
+  location ~ ${HIDDEN_PATH} {
+    return 404;
+  }
+  location ~ [^/]\\.php(/|\\z) {
+    ${REFUSE_CLOSED}
+    if ($directorate_site ~ " paused ") {
+      return 503 '${PAGES.unavailable}';
+    }
+    if ($directorate_site !~ " php ") {
+      return 404;
+    }
+    fastcgi_split_path_info (?s)^(.+?\\.php)(/.*)?\\z;
+    # $fastcgi_script_name would keep its value after the rewrite.
+    if (!-f $document_root$directorate_file) {
+      rewrite ^ $directorate_multisite last;
+    }
+    ${LIMIT_REQUESTS}
+    fastcgi_pass unix:${run}/doors/$directorate_user.sock;
+  }
+  # Never serve PHP source files that are not executed.
+  location ~* ${PHP_SOURCE} {
+    return 404;
+  }
+  location ~* \\.(${LARGE.join('|')})\\z {
+    ${REFUSE_CLOSED}
+    aio threads;
+    default_type application/octet-stream;
+    expires $directorate_expires;
+    try_files $uri $directorate_existing/ @directorate_missing;
+  }
+  # try_files would open each file twice, which is slow on NFS, so it is only the fallback.
+  location / {
+    default_type application/octet-stream;
+    expires $directorate_expires;
+    log_not_found off;
+    error_page 403 404 405 = @directorate_other;
+    error_page 418 = @directorate_open;
+    # The index file of a directory passes through here a second time.
+    recursive_error_pages on;
+    ${REFUSE_CLOSED}
+    if ($directorate_open) {
+      return 418;
+    }
+  }
+  # On NFS, opening a file costs more than sending it.
+  location @directorate_open {
+    default_type application/octet-stream;
+    expires $directorate_expires;
+    open_file_cache max=2000 inactive=20s;
+    open_file_cache_valid 1s;
+    try_files $uri $directorate_existing/ @directorate_missing;
+  }
+  location @directorate_other {
+    default_type application/octet-stream;
+    expires $directorate_expires;
+    try_files $uri $directorate_existing/ @directorate_missing;
+  }
+}`.split('\n');
+}
