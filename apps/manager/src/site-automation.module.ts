@@ -1,7 +1,8 @@
 import { Module } from '@nestjs/common';
 import { HttpsModule } from './https/https.module.js';
 import { CronModule } from './sites/cron/cron.module.js';
+import { RequestsModule } from './sites/requests/requests.module.js';
 
-/** The scheduled work for sites: certificate renewals and cron jobs. */
-@Module({ imports: [HttpsModule, CronModule] })
+/** What the cluster does for sites: certificate renewals, cron jobs, redirects and password checks. */
+@Module({ imports: [HttpsModule, CronModule, RequestsModule] })
 export class SiteAutomationModule {}

@@ -4042,6 +4042,80 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/redirects": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the redirects. */
+        get: operations["redirects.list"];
+        put?: never;
+        /** Adds a redirect to a site. A redirect that would cause a loop is refused. */
+        post: operations["redirects.create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/redirects/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows a redirect. */
+        get: operations["redirects.get"];
+        put?: never;
+        post?: never;
+        /** Deletes a redirect. */
+        delete: operations["redirects.remove"];
+        options?: never;
+        head?: never;
+        /** Changes a redirect. */
+        patch: operations["redirects.patch"];
+        trace?: never;
+    };
+    "/api/v1/protected-directories": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the protected directories. */
+        get: operations["protectedDirectories.list"];
+        put?: never;
+        /** Makes a path of a site ask for a user name and password. Several objects may have the same path. */
+        post: operations["protectedDirectories.create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/protected-directories/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows a protected directory. */
+        get: operations["protectedDirectories.get"];
+        put?: never;
+        post?: never;
+        /** Deletes a login. The path becomes public when its last login is deleted. */
+        delete: operations["protectedDirectories.remove"];
+        options?: never;
+        head?: never;
+        /** Changes a protected directory. */
+        patch: operations["protectedDirectories.patch"];
+        trace?: never;
+    };
     "/api/v1/sms/accounts": {
         parameters: {
             query?: never;
@@ -7979,6 +8053,41 @@ export interface components {
              */
             mailsPerHour?: number;
         };
+        /**
+         * @description Whether `index.php` or `index.html` answers for a directory that has both. New sites have `php-first`.
+         * @enum {string}
+         */
+        IndexOrder: "php-first" | "html-first";
+        SiteRequestSettings: {
+            /**
+             * @description One of the site's domains, with or without `www.`. Visitors of all its other names are redirected there.
+             * @example www.shop.example
+             */
+            canonicalHost?: string | null;
+            /** @description Whether `index.php` or `index.html` answers for a directory that has both. New sites have `php-first`. */
+            indexOrder?: components["schemas"]["IndexOrder"];
+            /**
+             * @description The page that answers for paths without a file, as a single-page application needs it. With `none`, these paths get
+             *     404. With null, they go to `index.php`, unless the site uses Apache.
+             * @example /index.html
+             */
+            fallbackPage?: string | null;
+            /**
+             * @description The page for status 403.
+             * @example /403.html
+             */
+            forbiddenPage?: string | null;
+            /**
+             * @description The page for status 404. An application that answers with 404 keeps its own page.
+             * @example /404.html
+             */
+            notFoundPage?: string | null;
+            /**
+             * @description The page for when PHP or Apache does not answer.
+             * @example /500.html
+             */
+            serverErrorPage?: string | null;
+        };
         SiteSpecView: {
             /**
              * @description The domains in ASCII (Punycode) form.
@@ -8005,6 +8114,7 @@ export interface components {
             phpSettings: components["schemas"]["SitePhpSettings"];
             /** @description All limits, including those that have their default. */
             limits: components["schemas"]["SiteLimitsSpec"];
+            requestSettings: components["schemas"]["SiteRequestSettings"];
             keepsFilesOpen: boolean;
             usesPageCache: boolean;
             cachesLinks: boolean;
@@ -8366,6 +8476,7 @@ export interface components {
             domains: string[];
             phpSettings?: components["schemas"]["SitePhpSettings"];
             limits?: components["schemas"]["SiteLimitsSpec"];
+            requestSettings?: components["schemas"]["SiteRequestSettings"];
         };
         CreateSite: {
             /**
@@ -8488,6 +8599,7 @@ export interface components {
             domains?: string[];
             phpSettings?: components["schemas"]["SitePhpSettings"];
             limits?: components["schemas"]["SiteLimitsSpec"];
+            requestSettings?: components["schemas"]["SiteRequestSettings"];
         };
         PatchSite: {
             /**
@@ -10866,7 +10978,7 @@ export interface components {
             reason: string | null;
         };
         /** @enum {string} */
-        ConfigurationType: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "trusted-proxy" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
+        ConfigurationType: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "trusted-proxy" | "upload-account" | "database" | "database-user" | "cron-job" | "redirect" | "protected-directory" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
         ConfigurationObjectView: {
             type: components["schemas"]["ConfigurationType"];
             /** @example shop */
@@ -11058,7 +11170,7 @@ export interface components {
         /** @enum {string} */
         ChangeSetAction: "create" | "update" | "delete";
         /** @enum {string} */
-        ChangeSetResource: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "trusted-proxy" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
+        ChangeSetResource: "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "real-server" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "trusted-proxy" | "upload-account" | "database" | "database-user" | "cron-job" | "redirect" | "protected-directory" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
         ChangeSetItemView: {
             action: components["schemas"]["ChangeSetAction"];
             resource: components["schemas"]["ChangeSetResource"];
@@ -12278,7 +12390,7 @@ export interface components {
             subject: components["schemas"]["SubjectView"];
         };
         /** @enum {string} */
-        EventSubjectType: "node" | "manager" | "writer-role" | "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "trusted-proxy" | "upload-account" | "database" | "database-user" | "cron-job" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
+        EventSubjectType: "node" | "manager" | "writer-role" | "address-provider" | "address" | "policy" | "director-settings" | "virtual-service" | "certificate-authority" | "service-domain" | "store" | "database-service" | "site" | "trusted-proxy" | "upload-account" | "database" | "database-user" | "cron-job" | "redirect" | "protected-directory" | "dns-service" | "dns-zone" | "backup-schedule" | "mail-relay" | "mail-service" | "mail-domain" | "mailbox" | "mail-forwarder" | "sms-settings" | "sms-account" | "sms-link" | "sms-route" | "sms-keyword" | "sms-block-list" | "sms-group" | "sms-monitor" | "redundancy" | "redundancy-group" | "sms-pair" | "firewall-rule" | "firewall";
         /**
          * @description `ready`: the manager has an account with the CA. `failing`: the CA is unreachable or refuses the account.
          * @enum {string}
@@ -12518,6 +12630,122 @@ export interface components {
         CronRunsView: {
             /** @description Newest first. */
             items: components["schemas"]["CronRunView"][];
+        };
+        RedirectView: {
+            /**
+             * @description ULID
+             * @example 01J9Z3N8Q4W7Y2T5R6V0X1B3C5
+             */
+            id: string;
+            /**
+             * @description Increases with each change. The ETag is this number in quotes.
+             * @example 3
+             */
+            revision: number;
+            /** @example shop */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags: string[];
+            spec: components["schemas"]["Redirect"];
+            /**
+             * @description The name of the site.
+             * @example shop
+             */
+            site: string;
+            siteId: string;
+            /** Format: date-time */
+            createdAt: string;
+            /** Format: date-time */
+            updatedAt: string;
+        };
+        CreateRedirect: {
+            /** @example old-blog */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec: components["schemas"]["RedirectSpec"];
+            /**
+             * @description The name, id or a domain of the site.
+             * @example shop
+             */
+            site: string;
+        };
+        PatchRedirect: {
+            /** @example old-blog */
+            name?: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec?: components["schemas"]["RedirectSpec"];
+        };
+        ProtectedDirectoryView: {
+            /**
+             * @description ULID
+             * @example 01J9Z3N8Q4W7Y2T5R6V0X1B3C5
+             */
+            id: string;
+            /**
+             * @description Increases with each change. The ETag is this number in quotes.
+             * @example 3
+             */
+            revision: number;
+            /** @example shop */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags: string[];
+            spec: components["schemas"]["ProtectedDirectory"];
+            /**
+             * @description The name of the site.
+             * @example shop
+             */
+            site: string;
+            siteId: string;
+            /** Format: date-time */
+            createdAt: string;
+            /** Format: date-time */
+            updatedAt: string;
+        };
+        CreateProtectedDirectory: {
+            /** @example staff */
+            name: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec: components["schemas"]["ProtectedDirectorySpec"];
+            /**
+             * @description The name, id or a domain of the site.
+             * @example shop
+             */
+            site: string;
+        };
+        PatchProtectedDirectory: {
+            /** @example staff */
+            name?: string;
+            /**
+             * @example [
+             *       "stage:production"
+             *     ]
+             */
+            tags?: string[];
+            spec?: components["schemas"]["ProtectedDirectorySpec"];
         };
         SmsAccountView: {
             /**
@@ -16596,6 +16824,65 @@ export interface components {
                 /** @default 5 */
                 intervalSeconds?: number;
             } | null;
+        };
+        ProtectedDirectory: {
+            /** @description The path in the URL that needs the password, with everything below it. / is the whole site. */
+            path: string;
+            /** @description The name that visitors enter. For a further user, add the same path again. */
+            user: string;
+            /** @description Always null: a secret is never shown. */
+            password: string | null;
+        };
+        ProtectedDirectorySpec: {
+            /**
+             * @description The path in the URL that needs the password, with everything below it. / is the whole site. Required for a new object.
+             * @example /staff
+             */
+            path?: string;
+            /**
+             * @description The name that visitors enter. For a further user, add the same path again. Required for a new object.
+             * @example ada
+             */
+            user?: string;
+            /** @description At least 12 characters. Use it for nothing else. Required for a new object, and never shown. Omit it to keep the current value. */
+            password?: string | null;
+        };
+        Redirect: {
+            /** @description The path that is redirected. Upper and lower case, and a slash at the end, make no difference. */
+            path: string;
+            /** @description A path on this site, or a URL that starts with https:// or http://. */
+            target: string;
+            /** @description 301 or 308 for a permanent redirect, which browsers remember. 302, 303 or 307 for a temporary one. */
+            status: number;
+            /** @description Also redirects all paths below this path. */
+            isPrefix: boolean;
+            /** @description With a prefix, /blog/2024 leads to /news/2024 instead of /news. */
+            keepsPath: boolean;
+            /** @description Appends the query string of the request, such as ?page=2, to the target. */
+            keepsQuery: boolean;
+        };
+        RedirectSpec: {
+            /**
+             * @description The path that is redirected. Upper and lower case, and a slash at the end, make no difference. Required for a new object.
+             * @example /blog
+             */
+            path?: string;
+            /**
+             * @description A path on this site, or a URL that starts with https:// or http://. Required for a new object.
+             * @example /news
+             */
+            target?: string;
+            /**
+             * @description 301 or 308 for a permanent redirect, which browsers remember. 302, 303 or 307 for a temporary one. The default is 301.
+             * @enum {number}
+             */
+            status?: 301 | 302 | 303 | 307 | 308;
+            /** @description Also redirects all paths below this path. The default is false. */
+            isPrefix?: boolean;
+            /** @description With a prefix, /blog/2024 leads to /news/2024 instead of /news. The default is true. */
+            keepsPath?: boolean;
+            /** @description Appends the query string of the request, such as ?page=2, to the target. The default is true. */
+            keepsQuery?: boolean;
         };
         ServiceDomain: {
             /** @description The host name that gets an automatic certificate. */
@@ -40735,6 +41022,876 @@ export interface operations {
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "redirects.list": {
+        parameters: {
+            query?: {
+                /** @description The maximum number of items to return, up to 500. */
+                limit?: number;
+                /** @description The name, id or a domain of the site. By default, all sites that are not archived. */
+                site?: string;
+                /** @description `<attribute>:asc` or `<attribute>:desc`. */
+                sort?: string;
+                /** @description Objects whose name contains this text. */
+                q?: string;
+                /** @description Objects that have all of these tags. */
+                tags?: string;
+                /** @description Objects that have at least one of these tags. */
+                "tags-any"?: string;
+                /** @description Objects that have none of these tags. */
+                "not-tags"?: string;
+                /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
+                cursor?: string;
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of objects. The Link header points to the next and previous pages. */
+            200: {
+                headers: {
+                    /** @description rel="next" and rel="prev" (RFC 8288). */
+                    Link?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["RedirectView"][];
+                        page: components["schemas"]["PageLinks"];
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInput"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "redirects.create": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateRedirect"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["RedirectView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Finished within `Prefer: wait`. */
+            201: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["RedirectView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["RedirectView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgressOrNameTaken"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "redirects.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RedirectView"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "redirects.remove": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["RedirectView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["RedirectView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "redirects.patch": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PatchRedirect"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["RedirectView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["RedirectView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrNameTaken"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "protectedDirectories.list": {
+        parameters: {
+            query?: {
+                /** @description The maximum number of items to return, up to 500. */
+                limit?: number;
+                /** @description The name, id or a domain of the site. By default, all sites that are not archived. */
+                site?: string;
+                /** @description `<attribute>:asc` or `<attribute>:desc`. */
+                sort?: string;
+                /** @description Objects whose name contains this text. */
+                q?: string;
+                /** @description Objects that have all of these tags. */
+                tags?: string;
+                /** @description Objects that have at least one of these tags. */
+                "tags-any"?: string;
+                /** @description Objects that have none of these tags. */
+                "not-tags"?: string;
+                /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
+                cursor?: string;
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of objects. The Link header points to the next and previous pages. */
+            200: {
+                headers: {
+                    /** @description rel="next" and rel="prev" (RFC 8288). */
+                    Link?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["ProtectedDirectoryView"][];
+                        page: components["schemas"]["PageLinks"];
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInput"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "protectedDirectories.create": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateProtectedDirectory"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["ProtectedDirectoryView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Finished within `Prefer: wait`. */
+            201: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["ProtectedDirectoryView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["ProtectedDirectoryView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgressOrNameTaken"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "protectedDirectories.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProtectedDirectoryView"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "protectedDirectories.remove": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["ProtectedDirectoryView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["ProtectedDirectoryView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "protectedDirectories.patch": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+                /**
+                 * @description Rolls the change back automatically unless POST /revisions/{n}/confirm arrives within this many seconds. It is also
+                 *     rolled back if an affected service becomes less healthy.
+                 */
+                confirmWithinSeconds?: number;
+                /** @description If true, the change may take traffic away from more services and servers than the cluster's blast radius allows. */
+                confirmBlastRadius?: boolean;
+                /** @description If true, new virtual IPs are used without checking whether another host on the segment already has them. */
+                insistOnAddresses?: boolean;
+            };
+            header: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description The ETag that you last read, or `*` for any revision. */
+                "If-Match": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PatchProtectedDirectory"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["ProtectedDirectoryView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["ProtectedDirectoryView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrNameTaken"];
+            412: components["responses"]["PreconditionFailed"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            428: components["responses"]["PreconditionRequired"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { CRON_JOBS_PER_SITE, servedCronJob } from './cron.js';
 import { servedMailRelay } from './mail-relay.js';
 import { DOCUMENT_ROOT_PATTERN, phpSettings, siteLimits } from './site-php.js';
+import { REDIRECTS_PER_SITE, requestSettings, servedProtectedDirectory, servedRedirect } from './site-requests.js';
 import { directoryName, siteUid } from './storage.js';
 import { servedUploadAccount, UPLOAD_ACCOUNTS_PER_SITE } from './uploads.js';
 import { id, instant, ip, line } from './values.js';
@@ -63,6 +64,11 @@ export const servedSite = z.object({
   cachesLinks: z.boolean().optional(),
   /** The store that the site was on under release 0.3. Its applications may have saved paths with this name. */
   formerStore: directoryName.optional(),
+  /** Agents before release 0.4 ignore this and the next two fields. */
+  requestSettings: requestSettings.optional(),
+  redirects: z.array(servedRedirect).max(REDIRECTS_PER_SITE).optional(),
+  /** An undo can take a site over the manager's limit, and leaving out a login would publish its directory. */
+  protectedDirectories: z.array(servedProtectedDirectory).optional(),
   /** The database service that `localhost` means for this site. Agents before release 0.3 ignore this field. */
   databaseServiceId: id.optional(),
   tls: z

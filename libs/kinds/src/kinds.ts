@@ -10,6 +10,7 @@ import { address, directorSettings, policy, realServer, virtualService } from '.
 import { mailRelay } from './descriptors/mail-relay.js';
 import { mailbox, mailDomain, mailForwarder, mailService } from './descriptors/mail.js';
 import { redundancy, redundancyGroup, smsPair } from './descriptors/redundancy.js';
+import { protectedDirectory, redirect } from './descriptors/requests.js';
 import { serviceDomain } from './descriptors/service-domain.js';
 import {
   smsAccount,
@@ -46,6 +47,8 @@ const ALL = [
   database,
   databaseUser,
   cronJob,
+  redirect,
+  protectedDirectory,
   dnsService,
   dnsZone,
   backupSchedule,

@@ -45,3 +45,6 @@ export { accountNameFor } from './service-users.js';
 export { visit, VISIT_STATES, type Visit } from './visit/visit.js';
 export { visitSftp } from './visit/visit-sftp.js';
 export { visitHttps } from './visit/visit-https.js';
+export { hashDirectoryPassword, matchesDirectoryPassword } from './requests/password-hash.js';
+export { findRedirectLoop } from './requests/redirect-loops.js';
+export { foldCase, readRedirectTarget, readRulePath, type RuleInput, toHostName } from './requests/rule-input.js';

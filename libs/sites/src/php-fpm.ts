@@ -62,7 +62,8 @@ ${paths}
 php_admin_value[sys_temp_dir] = ${home}/tmp
 php_admin_value[upload_tmp_dir] = ${home}/tmp
 php_admin_value[session.save_path] = ${home}/tmp
-php_admin_value[upload_max_filesize] = ${uploadMegabytes}M
+; A .user.ini may lower this. post_max_size stays the ceiling of every upload.
+php_value[upload_max_filesize] = ${uploadMegabytes}M
 php_admin_value[post_max_size] = ${uploadMegabytes}M
 ; Debian leaves the removal of old sessions to a cron job that knows only the paths in php.ini.
 php_value[session.gc_probability] = 1

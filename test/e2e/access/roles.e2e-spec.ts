@@ -64,6 +64,8 @@ const NOUNS: Readonly<Record<string, string>> = {
   sites: 'sites',
   'upload-accounts': 'sites',
   'cron-jobs': 'sites',
+  redirects: 'sites',
+  'protected-directories': 'sites',
   sms: 'sms',
   'redundancy-groups': 'cluster',
   'sms-pairs': 'cluster',

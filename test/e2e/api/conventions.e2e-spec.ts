@@ -125,6 +125,9 @@ beforeAll(async () => {
   const site = await idOf('/sites', { spec: { domains: ['shop.example'] } });
   const uploadAccount = await idOf('/upload-accounts', { site, name: 'ada', spec: { password: 'for tests only' } });
   const cronJob = await idOf('/cron-jobs', { site, name: 'daily', spec: { schedule: '@daily', command: 'true' } });
+  const redirect = await idOf('/redirects', { site, name: 'old', spec: { path: '/old', target: '/new' } });
+  const login = { path: '/staff', user: 'ada', password: 'for tests only' };
+  const directory = await idOf('/protected-directories', { site, name: 'staff', spec: login });
   const { virtualIp } = ((await admin.get(`/sites/${site}`)).body as { spec: { virtualIp: string } }).spec;
   const nameServers = { addresses: [virtualIp], nameServers: ['ns.example.net'], contact: 'dns@example.net' };
   const dnsService = await idOf('/dns-services', { name: 'main', spec: nameServers });
@@ -282,6 +285,10 @@ beforeAll(async () => {
     'DELETE /mailboxes/{id}': [`/mailboxes/${mailbox}`],
     'PATCH /mail-forwarders/{id}': [`/mail-forwarders/${forwarder}`, { tags: ['a'] }],
     'DELETE /mail-forwarders/{id}': [`/mail-forwarders/${forwarder}`],
+    'PATCH /redirects/{id}': [`/redirects/${redirect}`, { tags: ['a'] }],
+    'DELETE /redirects/{id}': [`/redirects/${redirect}`],
+    'PATCH /protected-directories/{id}': [`/protected-directories/${directory}`, { tags: ['a'] }],
+    'DELETE /protected-directories/{id}': [`/protected-directories/${directory}`],
     'PATCH /cron-jobs/{id}': [`/cron-jobs/${cronJob}`, { tags: ['a'] }],
     'DELETE /cron-jobs/{id}': [`/cron-jobs/${cronJob}`],
     'PATCH /sms/accounts/{id}': [`/sms/accounts/${smsAccount}`, { tags: ['a'] }],

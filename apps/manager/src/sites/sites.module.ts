@@ -43,6 +43,7 @@ import { HostingMeasures } from './measures.js';
 import { SiteEntity } from './model/site.entity.js';
 import { LimitWatch } from './php/limit-watch.js';
 import { PhpVersionWatch } from './php/version-watch.js';
+import { readServedRequestRules } from './requests/request-rules.js';
 import { PoolGate } from './rolling/pool-gate.js';
 import { RollWatch } from './rolling/roll-watch.js';
 import { RollingNodes } from './rolling/rolling-nodes.js';
@@ -114,6 +115,7 @@ export class SitesModule {
     view.contributeSteps(HOSTING_STEPS);
     view.contributeSections((tx, context) => readHosting(tx, context, snapshots, users));
     snapshots.contribute({ table: 'site_object', read: readServedCronJobs });
+    snapshots.contribute({ table: 'site_object', read: readServedRequestRules });
     snapshots.contribute({ table: 'automatic_certificate', read: readServedCertificates });
     kinds.register(siteKind(sites));
   }

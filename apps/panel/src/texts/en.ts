@@ -32,6 +32,7 @@ import { recovery } from './en/recovery.js';
 import { siteBackups } from './en/site-backups.js';
 import { siteImports } from './en/site-imports.js';
 import { sitePhp } from './en/site-php.js';
+import { siteRequests } from './en/site-requests.js';
 import { smsOperation } from './en/sms-operation.js';
 import { smsProviders } from './en/sms-providers.js';
 import { sms } from './en/sms.js';
@@ -83,6 +84,7 @@ export const en = {
   ...shared,
   ...siteImports,
   ...sitePhp,
+  ...siteRequests,
   ...sms,
   ...smsOperation,
   smsProviders,

@@ -1,5 +1,5 @@
-import { readDomain } from '#libs/sites';
-import { isJson, part, without } from '../kinds.js';
+import { readDomain, toHostName } from '#libs/sites';
+import { isJson, type Json, part, without } from '../kinds.js';
 import { type ApplyKind, fixedNameKind, listed, stated } from './apply-kind.js';
 
 /** Web sites. Certificate keys are never exported. A document without a key keeps the current key. */
@@ -10,7 +10,10 @@ export const site: ApplyKind = {
     const { domains } = spec;
     // Normalise domains as the API does. Invalid input passes through, so that the API reports it.
     const read = Array.isArray(domains) ? { domains: domains.map(asWritten) } : {};
-    return { ...without(body, 'name'), ...(body['spec'] === undefined ? {} : { spec: { ...spec, ...read } }) };
+    return {
+      ...without(body, 'name'),
+      ...(body['spec'] === undefined ? {} : { spec: { ...spec, ...read, ...withStoredHost(spec) } }),
+    };
   },
   setsMore: (change) => typeof part(part(change, 'spec'), 'certificate')['key'] === 'string',
   documentOf: (_identity, { name, spec: seen }) => {
@@ -19,6 +22,12 @@ export const site: ApplyKind = {
     return { name, spec: { ...stated(spec), ...shown } };
   },
 };
+
+function withStoredHost(spec: Json): Json {
+  const settings = part(spec, 'requestSettings');
+  const host = settings['canonicalHost'];
+  return typeof host === 'string' ? { requestSettings: { ...settings, canonicalHost: toHostName(host) } } : {};
+}
 
 function asWritten(text: unknown): unknown {
   const read = typeof text === 'string' ? readDomain(text) : { refusal: '' };

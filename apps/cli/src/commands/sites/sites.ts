@@ -25,6 +25,7 @@ import { addMail } from '../mail/mail.js';
 import { addMoves } from '../storage/moves.js';
 import { addSiteBackups } from './backups/site-backups.js';
 import { type PhpOptions, phpSpecOf, withPhpFlags } from './php/site-php.js';
+import { addRequestRules, type RequestOptions, requestSpecOf, withRequestFlags } from './requests/requests.js';
 import { addUploadAccounts } from './uploads/upload-accounts.js';
 import { addVerify } from './verify.js';
 import { byteSize, sizeText } from '../../output/sizes.js';
@@ -46,7 +47,7 @@ const COLUMNS: readonly Column<Site>[] = [
 
 const more = (text: string, others: number): string => (others === 0 ? text : `${text} +${others}`);
 
-interface SiteOptions extends ControlledOptions, PhpOptions, WordpressOptions {
+interface SiteOptions extends ControlledOptions, PhpOptions, RequestOptions, WordpressOptions {
   readonly user?: string;
   readonly domains?: string[];
   readonly store?: string;
@@ -86,7 +87,7 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
       session.printer.object((await siteOf(session, name)).body);
     });
 
-  asControlledChange(withPhpFlags(asSite(noun.command('add <domain...>'))))
+  asControlledChange(withPhpFlags(withRequestFlags(asSite(noun.command('add <domain...>')))))
     .description('create a site with these domains')
     .option('--user <name>', "login name of the site's user (default: derived from the domain)")
     .option('--store <name>', "the store for the site's files")
@@ -112,7 +113,7 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
       await reportChange(session, unwrap(await session.api.POST('/api/v1/sites', { params, body })).body, options);
     });
 
-  asControlledChange(withPhpFlags(asSite(noun.command('update <site>'))))
+  asControlledChange(withPhpFlags(withRequestFlags(asSite(noun.command('update <site>')))))
     .description('change a site')
     .option('--domains <domains>', "replace the site's domains with this comma-separated list", commaList)
     .option('--http-only', 'remove the certificate and serve HTTP only')
@@ -192,6 +193,7 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
   addUploadAccounts(noun, sessionOf, prompt);
   addDatabases(noun, sessionOf, prompt);
   addCronJobs(noun, sessionOf, prompt);
+  addRequestRules(noun, sessionOf, prompt);
   addDns(noun, sessionOf, prompt);
   addMailServices(noun, sessionOf, prompt);
   addMail(noun, sessionOf, prompt);
@@ -235,6 +237,7 @@ function specOf(options: SiteOptions): Omit<Schemas['SiteSpecPatch'], 'domains'>
     ...(address === undefined ? {} : { virtualIp: address }),
     ...(php === undefined ? {} : { php }),
     ...phpSpecOf(options),
+    ...requestSpecOf(options),
     ...(options.keepFilesOpen === undefined ? {} : { keepsFilesOpen: options.keepFilesOpen }),
     ...(options.pageCache === undefined ? {} : { usesPageCache: options.pageCache }),
     ...(options.automaticHttps === undefined ? {} : { automaticHttps: options.automaticHttps }),

@@ -10,6 +10,7 @@ import type {
 } from '#libs/contracts';
 import { inBackupDestination } from './backup-secrets.js';
 import { mapSecrets, secretsIn } from './check-secrets.js';
+import { inProtectedDirectories } from './directory-secrets.js';
 import { inDns } from './dns-secrets.js';
 import { inMail, inRelay } from './mail-secrets.js';
 import { inPool, SEALED } from './seal-mark.js';
@@ -45,6 +46,8 @@ export function sealedSecretsOf({ director, sections }: Secretive): Set<string> 
   if (sections?.backupDestination !== undefined)
     inBackupDestination(sections.backupDestination, (secret) => (keys.push(secret), secret));
   for (const site of sections?.sites?.served ?? []) inUploadAccounts(site, (secret) => (keys.push(secret), secret));
+  for (const site of sections?.sites?.served ?? [])
+    inProtectedDirectories(site, (secret) => (keys.push(secret), secret));
   for (const server of sections?.databaseServers ?? []) inDatabases(server, (secret) => (keys.push(secret), secret));
   for (const { secret } of sections?.addressProviders ?? []) keys.push(secret);
   const inGateway: string[] = [];
@@ -144,6 +147,7 @@ const inSites = ({ served, ...others }: Sites, { key }: Change): Sites => ({
   served: served.map((site) => ({
     ...site,
     ...inUploadAccounts(site, key),
+    ...inProtectedDirectories(site, key),
     tls: site.tls === null ? null : { ...site.tls, keyPem: key(site.tls.keyPem) },
   })),
 });

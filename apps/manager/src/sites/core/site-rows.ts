@@ -16,6 +16,7 @@ import { DEFAULT_FIRST } from '../../storage/stores/store-views.js';
 import { checkedPair } from './certificate.js';
 import { publicSuffixes } from './public-suffixes.js';
 import { DEFAULT_PHP_COLUMNS, mergePhpSpec } from '../php/php-spec.js';
+import { mergeRequestSettings, NEW_REQUEST_SETTINGS } from '../requests/request-settings.js';
 import type { CreateSite, SiteCertificateSpec } from './site.dto.js';
 import { SiteEntity } from '../model/site.entity.js';
 
@@ -71,6 +72,7 @@ export class SiteRows {
           php: spec.php ?? true,
           ...mergePhpSpec(DEFAULT_PHP_COLUMNS, spec),
           hasShortTags: true,
+          requestSettings: mergeRequestSettings(NEW_REQUEST_SETTINGS, spec.requestSettings, own, at(index)),
           keepsFilesOpen: spec.keepsFilesOpen ?? false,
           usesPageCache: spec.usesPageCache ?? false,
           cachesLinks: spec.cachesLinks ?? true,

@@ -12,6 +12,7 @@ import { SiteMoveRepository } from '../../storage/model/site-move.repository.js'
 import { findCacheSupport, toPageCacheStatus } from '../caches/page-cache-status.js';
 import { readCacheCounts } from '../model/cache-counts.js';
 import { PhpReports } from '../php/php-reports.js';
+import { showRequestSettings } from '../requests/request-settings.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import { forecastOf } from '../../storage/stores/forecast.js';
 import { StoreUsage } from '../../storage/stores/store-usage.js';
@@ -127,6 +128,7 @@ export class SiteViews {
           usesApache: site.usesApache,
           phpSettings: site.phpSettings as SiteView['spec']['phpSettings'],
           limits: { ...DEFAULT_SITE_LIMITS, ...site.limits },
+          requestSettings: showRequestSettings(site.requestSettings),
           state,
           keepsFilesOpen: site.keepsFilesOpen,
           usesPageCache: site.usesPageCache,

@@ -30,6 +30,7 @@ import { HTTPS_MODES, type HttpsMode, SITE_STATES, type SiteState } from '../mod
 import { HttpsStatusView } from '../../https/model/https-status.dto.js';
 import { MOVE_PHASES, type MovePhase } from '../../storage/model/site-move.js';
 import { IsDocumentRoot, SiteLimitsSpec, SitePhpSettings, SitePhpStatusView } from '../php/site-php.dto.js';
+import { SiteRequestSettings } from '../requests/request-settings.dto.js';
 import { StoreForecastView } from '../../storage/stores/store.dto.js';
 import { PageCacheStatusView } from '../caches/page-cache.dto.js';
 import { SiteBackupStatusView } from './backup-times.dto.js';
@@ -125,6 +126,12 @@ export class SiteSettings {
   @ValidateNested()
   @Type(() => SiteLimitsSpec)
   limits?: SiteLimitsSpec;
+
+  @Optional()
+  @IsObject()
+  @ValidateNested()
+  @Type(() => SiteRequestSettings)
+  requestSettings?: SiteRequestSettings;
 
   /**
    * If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always
@@ -291,6 +298,8 @@ export class SiteSpecView {
 
   /** All limits, including those that have their default. */
   limits!: SiteLimitsSpec;
+
+  requestSettings!: SiteRequestSettings;
 
   keepsFilesOpen!: boolean;
 

@@ -21,6 +21,8 @@ import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { canonicalAddress } from '#libs/domain';
 import type { OperationSubject } from '../../records/operations/operation.js';
 import { assertServable, DEFAULT_PHP_COLUMNS, mergePhpSpec } from '../php/php-spec.js';
+import { assertDomainsCauseNoLoop } from '../requests/redirect-loops.js';
+import { mergeRequestSettings } from '../requests/request-settings.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import { StoreUsage } from '../../storage/stores/store-usage.js';
 import { UNUSED_WITH_APACHE } from '../caches/page-cache-status.js';
@@ -90,6 +92,7 @@ function audited(site: SiteEntity): object {
     usesApache: site.usesApache,
     phpSettings: site.phpSettings,
     limits: site.limits,
+    requestSettings: site.requestSettings,
     state,
     stoppedByGrant: site.stoppedByGrant,
     keepsFilesOpen: site.keepsFilesOpen,
@@ -321,6 +324,7 @@ export class SitesService {
         const object = await tx.save(site);
         const added = listServedDomains(object).filter((domain) => !formerDomains.includes(domain));
         await assertNoNestedMailDomain(tx, added);
+        if (added.length > 0 && formerDomains.length > 0) await assertDomainsCauseNoLoop(tx, id);
         // An admin may have removed the virtual service on purpose, so only create one if the virtual IP or certificate
         // changed, or the site was restored.
         const advice = placeOf(object) === place ? [] : await this.adviceFor(tx, actor, terms, [object]);
@@ -357,6 +361,7 @@ export class SitesService {
     site.php = spec.php ?? site.php;
     await assertServable({ tx, reports: this.reports }, site, spec, '');
     Object.assign(site, mergePhpSpec(site, spec));
+    site.requestSettings = mergeRequestSettings(site.requestSettings, spec.requestSettings, site.domains, '');
     site.keepsFilesOpen = spec.keepsFilesOpen ?? site.keepsFilesOpen;
     site.usesPageCache = spec.usesPageCache ?? site.usesPageCache;
     site.cachesLinks = spec.cachesLinks ?? site.cachesLinks;

@@ -20,6 +20,7 @@ import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.j
 import { usesAutomaticHttps } from '../../https/model/automatic-certificate.js';
 import { isCopied, isPaused, type SiteCopyRow, type SiteMove } from '../../storage/model/site-move.js';
 import type { SiteEntity } from '../model/site.entity.js';
+import { withholdProtectedSites } from '../requests/request-rules.js';
 import { isOn, hostNodeIdOf, livingReplica } from '../../storage/model/replica.js';
 import type { StoreEntity } from '../../storage/model/store.entity.js';
 import type { StoreUser } from '../../storage/stores/store-users.js';
@@ -84,7 +85,9 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
             : { stores: kept.map((store) => asCopyOn(machine.id, keptStore(store, machine, view), store)) }),
           ...replicaSection(machine, kept, machines, used),
           ...(used.length > 0 ? { mounts: used.flatMap((store) => mountedStore(store, machine, view)) } : {}),
-          ...(isServer ? { sites: sitesSectionOf(machine, served, view) } : {}),
+          ...(isServer
+            ? { sites: sitesSectionOf(machine, withholdProtectedSites(served, machine.messages), view) }
+            : {}),
           ...(copies.length === 0 ? {} : { copies }),
           ...(outsideCopies.length === 0 ? {} : { outsideCopies }),
           ...(machine.id === quotaNodeId && externalQuotas.length > 0 ? { externalQuotas } : {}),
@@ -343,6 +346,7 @@ function servedSite(site: DocumentSite, state: ServedSite['state'], store: strin
     ...(site.usesApache ? { usesApache: true } : {}),
     ...(Object.keys(site.phpSettings).length === 0 ? {} : { phpSettings: site.phpSettings }),
     ...(Object.keys(site.limits).length === 0 ? {} : { limits: site.limits }),
+    ...(Object.keys(site.requestSettings).length === 0 ? {} : { requestSettings: site.requestSettings }),
     ...(isOutside ? { isOutside } : {}),
     ...(site.keepsFilesOpen ? { keepsFilesOpen: true } : {}),
     ...cacheFieldsOf(site),

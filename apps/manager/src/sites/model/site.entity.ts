@@ -1,5 +1,5 @@
 import { Column, Entity } from 'typeorm';
-import type { PhpSettings, SiteLimits } from '#libs/contracts';
+import type { PhpSettings, RequestSettings, SiteLimits } from '#libs/contracts';
 import { TaggedEntity } from '../../platform/database/versioned.entity.js';
 import type { HttpsMode, SiteState } from './site.js';
 
@@ -48,6 +48,9 @@ export class SiteEntity extends TaggedEntity {
 
   @Column('jsonb', { default: {} })
   phpSettings!: PhpSettings;
+
+  @Column('jsonb', { default: {} })
+  requestSettings!: RequestSettings;
 
   /** The limits that differ from the defaults. */
   @Column('jsonb', { default: {} })

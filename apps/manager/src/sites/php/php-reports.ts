@@ -4,7 +4,7 @@ import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { LimitHitView, SitePhpStatusView, UnenforcedLimitsView } from './site-php.dto.js';
 
 /** The first version of the messages whose agents run a PHP-FPM for each site. */
-const PHP_MESSAGES_VERSION = 3;
+export const PHP_MESSAGES_VERSION = 3;
 
 /** Whether an agent of this release applies a site's document root, PHP settings and limits. */
 export const knowsPhpSettings = (agentVersion: string | null): boolean =>

@@ -1,9 +1,15 @@
 import type { EntityManager } from 'typeorm';
-import { DEFAULT_SITE_LIMITS, type PhpSettings, type SiteLimitName, type SiteLimits } from '#libs/contracts';
+import {
+  DEFAULT_SITE_LIMITS,
+  messagesVersionOf,
+  type PhpSettings,
+  type SiteLimitName,
+  type SiteLimits,
+} from '#libs/contracts';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { Reports } from '../../fleet/node-reports/reports.js';
-import { knowsPhpSettings, PhpReports } from './php-reports.js';
+import { PHP_MESSAGES_VERSION, PhpReports } from './php-reports.js';
 import type { SiteLimitsSpec, SitePhpSettings } from './site-php.dto.js';
 
 /** The columns of a site that say how its PHP runs. They hold only what differs from the defaults. */
@@ -62,14 +68,20 @@ export async function assertServable(
     await assertCurrentAgents(tx, `${at}/spec/usesApache`, 'publish the files that an .htaccess protects');
 }
 
-async function assertCurrentAgents(tx: EntityManager, pointer: string, harm: string): Promise<void> {
+/** Refuses a setting while an app server's agent is older than the release that reads `messagesVersion`. */
+export async function assertCurrentAgents(
+  tx: EntityManager,
+  pointer: string,
+  harm: string,
+  messagesVersion: number = PHP_MESSAGES_VERSION,
+): Promise<void> {
   const agents = await rowsOf<{ name: string; version: string | null }>(
     tx,
     `SELECT name, facts ->> 'agentVersion' AS version FROM machine WHERE state = 'member' AND 'app-server' = ANY (roles)`,
   );
-  const outdated = agents.filter((agent) => !knowsPhpSettings(agent.version)).map(({ name }) => name);
+  const outdated = agents.filter((agent) => messagesVersionOf(agent.version) < messagesVersion).map(({ name }) => name);
   if (outdated.length === 0) return;
-  const message = `needs an agent of release 0.3 or later on ${outdated.join(', ')}`;
+  const message = `needs an agent of release 0.${messagesVersion} or later on ${outdated.join(', ')}`;
   const hint = `Update the agent first. An older agent would ${harm}.`;
   throw invalidInput([{ pointer, message, hint }]);
 }

@@ -25,6 +25,7 @@ import { CopiesCard } from '../storage/moves/copies-card.js';
 import { MoveCard } from '../storage/moves/move-card.js';
 import { MoveDialog } from '../storage/moves/move-dialog.js';
 import { PhpCard } from './php/php-card.js';
+import { RequestRuleCards, RequestsCard } from './requests/request-cards.js';
 import { siteHealth } from './site-health.js';
 import { SiteTest } from './site-test.js';
 import { SiteChangeDialog, type SiteChange } from './site-change.js';
@@ -175,12 +176,14 @@ function Content({ site }: { site: Site }): ReactElement {
           </CardBody>
         </Card>
         <PhpCard site={site} />
+        <RequestsCard site={site} />
         {spec.certificate === null && spec.state !== 'archived' && <HttpsCard site={site} />}
         {status.copies.length > 0 && !isCustomer && <CopiesCard site={site} />}
       </div>
       <UploadAccountsCard site={site} />
       <DatabaseCards site={site} />
       <CronJobsCard site={site} />
+      <RequestRuleCards site={site} />
       <DnsZonesCard site={site} />
       <MailCards site={site} />
       {spec.state !== 'archived' && <BackupsCard site={site} />}

@@ -27,7 +27,7 @@ interface SpecDialogProps extends DialogProps {
   readonly children: ReactNode;
 }
 
-function SpecDialog({ site, spec, children, ...form }: SpecDialogProps): ReactElement {
+export function SpecDialog({ site, spec, children, ...form }: SpecDialogProps): ReactElement {
   const queries = useQueryClient();
   const { trackOperation } = useToasts();
   const { dialog, patchOf } = useTwoEditors(site, { spec });

@@ -1,0 +1,26 @@
+export const siteRequests = {
+  siteRequests: {
+    title: 'Requests',
+    change: 'Change request settings…',
+    changeTitle: (site: string) => `Request settings of ${site}`,
+    canonicalHost: 'Canonical host',
+    canonicalHostHelp: 'Visitors of all other names are redirected here. The application must use the same name.',
+    noCanonicalHost: 'None',
+    indexOrder: 'Index file',
+    indexOrders: { 'php-first': 'index.php before index.html', 'html-first': 'index.html before index.php' },
+    fallback: 'Paths without a file',
+    fallbacks: { default: 'Go to index.php', page: 'Go to a page (single-page application)', none: 'Get 404' },
+    apacheFallback: 'Follow the .htaccess files',
+    fallbackPage: 'Fallback page',
+    goTo: (page: string) => `Go to ${page}`,
+    pages: { forbiddenPage: 'Page for 403', notFoundPage: 'Page for 404', serverErrorPage: 'Page for server errors' },
+    pageExamples: { forbiddenPage: '/403.html', notFoundPage: '/404.html', serverErrorPage: '/500.html' },
+    pageHelp: {
+      forbiddenPage: 'An .html or .php file in the document root. Empty shows the page of the web server.',
+      notFoundPage: 'It is not shown for paths that go to index.php or to a fallback page.',
+      serverErrorPage: 'It is shown when PHP or Apache does not answer, so use an .html file.',
+    },
+    aboutRedirects: 'A redirect sends the visitors of a path to another path or URL.',
+    aboutDirectories: 'A protected directory asks its visitors for a user name and password.',
+  },
+} as const;
