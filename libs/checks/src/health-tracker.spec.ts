@@ -47,6 +47,24 @@ describe(HealthTracker.name, () => {
     });
   });
 
+  it.each([
+    ['from its first notice', '+cc', '011'],
+    ['while it comes back, and as long again for its other checks', 'c+++++', '111110'],
+    ['not after any other failure, even if it passes next', 'c-+c+-', '100110'],
+  ])('counts a server as serving cached pages %s', (_when, results, expected) => {
+    const tracker = new HealthTracker({ rise: 2, fall: 3 }, start);
+    const flags = Array.from(results, (letter, index) => {
+      const before = tracker.status.servesCachedPages;
+      const isChanged = tracker.record(
+        letter === '+' ? good : { ...bad, servesCachedPages: letter === 'c' },
+        second(index),
+      );
+      expect(isChanged || tracker.status.servesCachedPages === before).toBe(true);
+      return Number(tracker.status.servesCachedPages);
+    });
+    expect(flags.join('')).toBe(expected);
+  });
+
   it('never changes state before the threshold of equal results is reached', () => {
     fc.assert(
       fc.property(

@@ -12,6 +12,8 @@ export interface ProbeResult {
   readonly isUnreachable?: boolean;
   /** The probe failed because the server said that it is shutting down. */
   readonly isShuttingDown?: boolean;
+  /** The probe failed because the server said that it serves only cached pages. */
+  readonly servesCachedPages?: boolean;
 }
 
 export interface RiseFall {
@@ -38,6 +40,8 @@ export interface HealthStatus {
   readonly isUnreachable: boolean;
   /** The server's last answer said that it is shutting down. It may have become unreachable since. */
   readonly isShuttingDown: boolean;
+  /** The server said that it serves only cached pages, in its last answer or just before it began to pass again. */
+  readonly servesCachedPages: boolean;
 }
 
 const NOT_PROBED: Readonly<Record<InitialState, string>> = {
@@ -59,6 +63,7 @@ export class HealthTracker {
   private lastLatencyMs: number | null = null;
   private isUnreachable = false;
   private isShuttingDown = false;
+  private servesCachedPages = false;
   private lastOk: boolean | null = null;
 
   constructor(
@@ -85,6 +90,7 @@ export class HealthTracker {
       lastLatencyMs,
       isUnreachable,
       isShuttingDown: this.isShuttingDown,
+      servesCachedPages: this.servesCachedPages,
     };
   }
 
@@ -98,8 +104,8 @@ export class HealthTracker {
   }
 
   /**
-   * Records one result, and returns true if the state, `isUnreachable` or `isShuttingDown` changed. During warm-up, a
-   * failure is shown but not counted.
+   * Records one result, and returns true if the state or the way in which the server fails has changed. During
+   * warm-up, a failure is shown but not counted.
    */
   record(result: ProbeResult, at: Date, isWarmingUp = false): boolean {
     this.answer = result.answer;
@@ -114,12 +120,19 @@ export class HealthTracker {
     const state = this.decide(result.ok, this.consecutive);
     const isUnreachable = state === 'down' && result.isUnreachable === true;
     const isShuttingDown = result.isShuttingDown === true || (this.isShuttingDown && result.isUnreachable === true);
+    // A recovering server must keep its visitors until it counts as healthy, for which its other checks may need longer.
+    const isRecovering = result.ok && this.consecutive <= 2 * this.thresholds.rise;
+    const servesCachedPages = result.servesCachedPages === true || (this.servesCachedPages && isRecovering);
     const isChanged =
-      state !== this.state || isUnreachable !== this.isUnreachable || isShuttingDown !== this.isShuttingDown;
+      state !== this.state ||
+      isUnreachable !== this.isUnreachable ||
+      isShuttingDown !== this.isShuttingDown ||
+      servesCachedPages !== this.servesCachedPages;
     if (state !== this.state) this.since = at;
     this.state = state;
     this.isUnreachable = isUnreachable;
     this.isShuttingDown = isShuttingDown;
+    this.servesCachedPages = servesCachedPages;
     if (result.ok) this.lastLatencyMs = result.latencyMs;
     const reason = this.explain(state, result, this.consecutive);
     // Keep the old string if the text is equal, so that the garbage collector can free the thousands of new copies per

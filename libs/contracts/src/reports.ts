@@ -94,6 +94,8 @@ export const observedPool = z.object({
   healthyServers: z.int(),
   totalServers: z.int(),
   healthyWeight: z.number(),
+  /** True in panic if only the servers that still serve cached pages are used. Since 0.4. */
+  servesCachedPages: z.boolean().optional(),
 });
 
 /** The state of a real server, and the reasons for its current weight. */

@@ -59,6 +59,74 @@ function applied(table: IpvsTable, steps: readonly IpvsStep[]): IpvsService[] {
 }
 const noConfig = { scheduler: 'rr', schedulerFlags: [], persistence: null, onePacket: false } as const;
 
+const addressesInUse = ({ service }: PoolDecision): string[] =>
+  service.realServers.filter(({ config }) => config.weight > 0).map(({ address }) => address);
+
+/** The enabled servers that have said that they serve only cached pages. */
+const cachedAddresses = ({ service, health }: PoolInput): string[] =>
+  service.realServers
+    .filter(({ adminState, config }) => adminState === 'enabled' && config.weight > 0)
+    .filter(({ id }) => health.get(id)?.servesCachedPages === true)
+    .map(({ address }) => address);
+
+/** Histories that end with every server down, and at least one of them serving cached pages. */
+const outages = histories
+  .map((history): History => {
+    const { second } = history;
+    return { ...history, second: { ...second, states: second.states.map(() => 'down' as const) } };
+  })
+  .filter(({ second }) => cachedAddresses(inputOf(second)).length > 0);
+
+describe('servers that serve only cached pages', () => {
+  it('get all visitors at once when no server is healthy, whatever the policy and the past', () => {
+    fc.assert(
+      fc.property(outages, (history) => {
+        const { input, after } = live(history);
+        expect(addressesInUse(after)).toEqual(cachedAddresses(input));
+        expect(after.pool).toMatchObject({ state: 'panic', healthyServers: 0, servesCachedPages: true });
+      }),
+      { numRuns: 300 },
+    );
+  });
+
+  it('leave no failed server in the table to which persistence would send visitors', () => {
+    fc.assert(
+      fc.property(outages, (history) => {
+        const pinning = { isPersistent: true, expiresQuiescentTemplates: false };
+        const { input, after } = live({ ...history, second: { ...history.second, ...pinning } });
+        expect(after.service.realServers.map(({ address }) => address)).toEqual(cachedAddresses(input));
+      }),
+    );
+  });
+
+  it('keep the visitors across an agent restart, until the checks have results', () => {
+    fc.assert(
+      fc.property(outages, (history) => {
+        const { input, after } = live(history);
+        let last = after;
+        for (let turn = 0; turn < 3; turn += 1) {
+          last = decidePool({ ...input, health: new Map(), kernel: last.service }, readPoolMemory(json(last.memory)));
+          expect(addressesInUse(last)).toEqual(addressesInUse(after));
+        }
+      }),
+      { numRuns: 300 },
+    );
+  });
+
+  it('are treated like any failed server while another server is healthy', () => {
+    fc.assert(
+      fc.property(settings, (setting) => {
+        const failures = setting.failures.map((failure) => (failure === 'cached' ? 'plain' : failure));
+        const plain = decidePool(inputOf({ ...setting, failures }), null);
+        fc.pre(plain.pool.healthyServers > 0);
+        const { service, pool } = decidePool(inputOf(setting), null);
+        expect({ service, pool }).toEqual({ service: plain.service, pool: plain.pool });
+      }),
+      { numRuns: 300 },
+    );
+  });
+});
+
 describe('pool decisions for any input', () => {
   it('are the same for the same input and memory', () => {
     fc.assert(

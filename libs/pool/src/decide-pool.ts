@@ -44,6 +44,7 @@ export function decidePool(input: PoolInput, memory: PoolMemory | null): PoolDec
       healthyServers: count.healthy,
       totalServers: count.total,
       healthyWeight: count.healthyWeight,
+      ...(poolState.usesCachedPages ? { servesCachedPages: true } : {}),
     },
     servers: [...pool.map(({ decision }) => decision), ...stand.map(({ decision }) => decision)],
     memory: sameOrNew(memory, {
@@ -87,6 +88,7 @@ function countOf(members: readonly Member[], sorry: readonly SorryMember[]): Poo
       total: shuttingDown.length,
       reachable: shuttingDown.filter(({ health }) => health.isUnreachable !== true).length,
     },
+    cached: eligible.filter(({ servesCachedPages }) => servesCachedPages === true).length,
     sorry: sorry.filter(({ canAnswer }) => canAnswer).length,
   };
 }

@@ -17,6 +17,8 @@ export interface Member {
   /** The server is enabled and has a weight, so it counts towards quorum, watermarks and the panic threshold. */
   readonly isEligible: boolean;
   readonly isHealthy: boolean;
+  /** The server is not healthy, but still answers with the pages in its cache. */
+  readonly servesCachedPages?: boolean;
   /** Explains the conclusion from the probes. `what` stays the same while the state does. */
   readonly outcome: { readonly what: string; readonly text: string };
 }
@@ -70,8 +72,14 @@ export function membersOf(input: PoolInput, memory: PoolMemory | null): Member[]
   return withEjections(members, input);
 }
 
-type Seen = Omit<Member, 'isHealthy' | 'outcome'>;
-type HealthDecision = Pick<Member, 'isHealthy' | 'outcome'>;
+type Seen = Omit<Member, keyof HealthDecision>;
+type HealthDecision = Pick<Member, 'isHealthy' | 'servesCachedPages' | 'outcome'>;
+
+const cachedOnly = (what: 'cached' | 'unknown-cached', text: string): HealthDecision => ({
+  isHealthy: false,
+  servesCachedPages: true,
+  outcome: { what, text },
+});
 
 function probed(seen: Seen, input: PoolInput): HealthDecision {
   const { state, reason } = seen.health;
@@ -81,6 +89,8 @@ function probed(seen: Seen, input: PoolInput): HealthDecision {
     case 'up':
       return { isHealthy: true, outcome: { what: 'up', text: `Counts as healthy: ${clause(reason)}.` } };
     case 'down':
+      if (seen.health.servesCachedPages === true)
+        return cachedOnly('cached', `Counts as down, but is used if no server is healthy: ${clause(reason)}.`);
       return { isHealthy: false, outcome: { what: 'down', text: `Counts as down: ${clause(reason)}.` } };
     case 'unknown':
       return unproven(seen, input);
@@ -101,6 +111,11 @@ function unproven({ present, last }: Seen, { kernel }: PoolInput): HealthDecisio
   const lastOutcome = last?.stages['rise-fall']?.what;
   if (lastOutcome === 'unknown-in') return judged(true, 'the server gets traffic until a check fails');
   if (lastOutcome === 'unknown-out') return judged(false, 'the server gets no traffic until a check passes');
+  if (
+    lastOutcome === 'unknown-cached' ||
+    (lastOutcome === 'cached' && last?.weight === (present?.config.weight ?? null))
+  )
+    return cachedOnly('unknown-cached', 'No result yet: the server served only cached pages before the agent started.');
   if (present !== undefined) {
     const { weight } = present.config;
     if (last?.weight === weight) {

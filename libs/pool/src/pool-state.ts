@@ -12,6 +12,8 @@ export interface PoolCount {
   readonly unreachable: number;
   /** The number of servers that have announced a shutdown, and how many of them the checks still reach. */
   readonly shuttingDown?: { readonly total: number; readonly reachable: number };
+  /** The number of servers that are not healthy, but still serve cached pages. */
+  readonly cached?: number;
   /** The number of usable sorry servers. */
   readonly sorry: number;
 }
@@ -25,6 +27,8 @@ export interface PoolStateDecision {
   readonly skipsUnreachable: boolean;
   /** Whether panic leaves out the servers that are shutting down. It does unless no other server would be left. */
   readonly skipsShuttingDown: boolean;
+  /** Whether panic uses only the servers that still serve cached pages. */
+  readonly usesCachedPages: boolean;
 }
 
 type Before = Pick<PoolMemory, 'hasQuorum' | 'isAboveWatermark'> | null;
@@ -50,7 +54,10 @@ export function aboveWatermark(policy: PoolPolicy['watermarks'], count: PoolCoun
   return shareOf(count) >= (before === false ? Math.max(lowPercent, highPercent) : lowPercent);
 }
 
-/** Decides which servers get traffic: the healthy servers, the sorry servers, all servers (panic), or none. */
+/**
+ * Decides which servers get traffic: the healthy servers, those with cached pages, the sorry servers, all servers
+ * (panic), or none.
+ */
 export function decidePoolState(policy: PoolPolicy, count: PoolCount, before: Before): PoolStateDecision {
   const hasQuorum = quorumReached(policy.quorum, count, before?.hasQuorum ?? null);
   const isAboveWatermark = aboveWatermark(policy.watermarks, count, before?.isAboveWatermark ?? null);
@@ -59,6 +66,8 @@ export function decidePoolState(policy: PoolPolicy, count: PoolCount, before: Be
   const skipsUnreachable = count.healthy === 0 && count.unreachable > 0 && count.unreachable < count.total;
   const shuttingDown = count.shuttingDown?.[skipsUnreachable ? 'reachable' : 'total'] ?? 0;
   const skipsShuttingDown = shuttingDown > 0 && shuttingDown < count.total - (skipsUnreachable ? count.unreachable : 0);
+  const { cached = 0 } = count;
+  const usesCachedPages = count.healthy === 0 && cached > 0;
   const decided = (state: ObservedPool['state'], reason: string): PoolStateDecision => ({
     state,
     reason,
@@ -66,12 +75,16 @@ export function decidePoolState(policy: PoolPolicy, count: PoolCount, before: Be
     isAboveWatermark,
     skipsUnreachable,
     skipsShuttingDown,
+    usesCachedPages,
   });
   const counts = countText(policy, count);
   const isEnough = hasQuorum && isAboveWatermark;
   if (count.total === 0 && count.sorry === 0) {
     return decided('empty', 'No server gets traffic: every server is drained, disabled or has weight 0');
   }
+  // This is a kind of panic, because earlier managers and API clients know no further state.
+  if (usesCachedPages)
+    return decided('panic', `Visitors get only cached pages, from ${counted(cached, 'server')}: ${counts}`);
   if (!isEnough && count.sorry > 0) {
     const what = count.total === 0 ? 'no server is enabled with a weight' : shortfall(policy, hasQuorum, counts);
     return decided(

@@ -32,9 +32,19 @@ export const realServer = (
   };
 };
 
+const FAILURES = {
+  plain: {},
+  unreachable: { isUnreachable: true },
+  stopping: { isShuttingDown: true },
+  cached: { servesCachedPages: true },
+} satisfies Record<string, Partial<ServerHealth>>;
+type Failure = keyof typeof FAILURES;
+
 interface Setting {
   readonly servers: readonly DirectorRealServer[];
   readonly states: readonly ServerHealth['state'][];
+  /** How each server fails while it is down. */
+  readonly failures: readonly Failure[];
   readonly sorryStates: readonly ServerHealth['state'][];
   readonly pool: PoolPolicy;
   readonly onFailure: 'auto' | 'quiesce' | 'remove';
@@ -51,7 +61,7 @@ interface Setting {
 
 /** Builds the input that a director would give. */
 export function inputOf(setting: Partial<Setting> & Pick<Setting, 'servers'>, nowMs = NOW): PoolInput {
-  const { servers, states = [], sorryStates = [], loads = [], ejected = [] } = setting;
+  const { servers, states = [], failures = [], sorryStates = [], loads = [], ejected = [] } = setting;
   const pool = setting.pool ?? poolPolicy.parse({});
   const key = { kind: 'address', protocol: 'tcp', address: '10.0.1.1', port: 80 } as const;
   const persistence = setting.isPersistent === true ? { timeoutSeconds: 300, prefixLength: 32, engine: null } : null;
@@ -78,7 +88,12 @@ export function inputOf(setting: Partial<Setting> & Pick<Setting, 'servers'>, no
       pool,
       realServers: [...servers],
     },
-    health: new Map(servers.map(({ id }, n) => [id, healthIn(states[n] ?? 'up')])),
+    health: new Map(
+      servers.map(({ id }, n) => [
+        id,
+        { ...healthIn(states[n] ?? 'up'), ...(states[n] === 'down' && FAILURES[failures[n] ?? 'plain']) },
+      ]),
+    ),
     sorryHealth: new Map(pool.sorryServers.map(({ id }, n) => [id, healthIn(sorryStates[n] ?? 'up')])),
     kernel,
     load: new Map(servers.map(({ id }, n) => [id, loads[n] ?? null])),
@@ -94,6 +109,7 @@ export function inputOf(setting: Partial<Setting> & Pick<Setting, 'servers'>, no
 }
 
 const state = fc.constantFrom<ServerHealth['state']>('up', 'up', 'down', 'down', 'unknown', 'unchecked');
+const failure = fc.constantFrom<Failure>('plain', 'plain', 'unreachable', 'stopping', 'cached', 'cached');
 
 export const loadArbitrary: fc.Arbitrary<NodeLoad> = fc.record({
   at: fc.constant(new Date(NOW).toISOString()),
@@ -157,6 +173,7 @@ export const settings: fc.Arbitrary<Setting> = fc
     return fc.record({
       servers: each(server).map((parts) => parts.map((part, n) => realServer(n, part))),
       states: each(state),
+      failures: each(failure),
       sorryStates: fc.array(state, { minLength: sorry, maxLength: sorry }),
       pool: policyArbitrary(sorry),
       onFailure: fc.constantFrom('auto' as const, 'quiesce' as const, 'remove' as const),
@@ -178,6 +195,7 @@ export const laterSetting = (base: Setting): fc.Arbitrary<Setting> => {
       [K in keyof Setting]: fc.Arbitrary<Setting[K]>;
     }),
     states: each(state),
+    failures: each(failure),
     loads: each(fc.option(loadArbitrary)),
     ejected: each(fc.boolean()),
     servers: each(fc.constantFrom('enabled' as const, 'enabled' as const, 'drain' as const)).map((admin) =>

@@ -39,13 +39,14 @@ export function scaleOf({ service }: PoolInput): number {
 export const isServing = (member: Member, { state }: PoolStateDecision): boolean =>
   member.isHealthy && member.isEligible && (state === 'serving' || state === 'panic');
 
-const isUsedInPanic = (
-  { isEligible, health }: Member,
-  { skipsUnreachable, skipsShuttingDown }: PoolStateDecision,
-): boolean =>
-  isEligible &&
-  !(skipsUnreachable && health.isUnreachable === true) &&
-  !(skipsShuttingDown && health.isShuttingDown === true);
+function isUsedInPanic(
+  { isEligible, health, servesCachedPages = false }: Member,
+  { skipsUnreachable, skipsShuttingDown, usesCachedPages }: PoolStateDecision,
+): boolean {
+  if (!isEligible) return false;
+  if (usesCachedPages) return servesCachedPages;
+  return !(skipsUnreachable && health.isUnreachable === true) && !(skipsShuttingDown && health.isShuttingDown === true);
+}
 
 /** Computes the weights of the serving servers after slow start and feedback, keyed by real server id. */
 export function sharesOf(

@@ -19,6 +19,8 @@ export interface ServerHealth {
   readonly isUnreachable?: boolean;
   /** The server is down, and has said that it is shutting down. */
   readonly isShuttingDown?: boolean;
+  /** The server is down, but can be reached, and has said that it still serves cached pages. */
+  readonly servesCachedPages?: boolean;
 }
 
 /** The temporary ejection of a server by passive checks. */

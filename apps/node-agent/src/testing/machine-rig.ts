@@ -85,6 +85,8 @@ export class Rig {
   /** The failing servers that do not even accept a connection. */
   readonly unreachable = new Set<string>();
   readonly shuttingDown = new Set<string>();
+  /** The failing servers that say that they serve only cached pages. */
+  readonly cachedOnly = new Set<string>();
   isLeaving = false;
   readonly addresses: OwnAddress[] = [{ device: 'eth0', address: '10.0.0.2', prefixLength: 24, mac: null }];
 
@@ -127,6 +129,7 @@ export class Rig {
           raw: null,
           isUnreachable,
           isShuttingDown,
+          servesCachedPages: !ok && !isUnreachable && this.cachedOnly.has(target.address),
         });
       },
       random: () => 0.5,

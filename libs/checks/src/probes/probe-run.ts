@@ -14,6 +14,8 @@ export function destroy(socket: Socket): void {
 export class ProbeRun {
   /** Set if the server has said that it is shutting down. */
   isShuttingDown = false;
+  /** Set if the server has said that it serves only cached pages. */
+  servesCachedPages = false;
   readonly transcript = new Transcript();
   private readonly begunMs = performance.now();
   private readonly closers: (() => void)[] = [];

@@ -27,6 +27,7 @@ export async function probe(check: HealthCheckSpec, target: ProbeTarget, tools: 
       ...result(false, run.explain(error)),
       isUnreachable: run.isUnreachable,
       isShuttingDown: run.isShuttingDown,
+      servesCachedPages: run.servesCachedPages,
     };
   } finally {
     run.close();

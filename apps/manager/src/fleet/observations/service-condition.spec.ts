@@ -122,6 +122,15 @@ describe(serviceCondition.name, () => {
     });
   });
 
+  it('is down while its servers have only cached pages, and says what visitors get', () => {
+    const cached = { ...observed(seen('1', 'down')), pool: { ...pool('panic'), servesCachedPages: true } };
+    expect(serviceCondition(desired(wanted('1')), cached, director)).toMatchObject({
+      state: 'down',
+      reason:
+        'No real server answers. 10.0.0.1 port 80: is down. Visitors get only the pages that are in the page cache.',
+    });
+  });
+
   it.each([
     ['today', 'refused 3 times', { lastingReason: 'refused' }],
     ['release 0.3', 'refused (3 in a row)', {}],

@@ -98,6 +98,7 @@ function sorryWaits(
 }
 
 const PANIC = 'Traffic is still sent to failing servers, in case the checks are wrong.';
+const CACHED_PAGES = 'Visitors get only the pages that are in the page cache.';
 
 type Judged = Pick<ServerCondition, 'standing' | 'reason' | 'lasting' | 'pending'>;
 
@@ -126,9 +127,10 @@ function rollUp(expected: readonly Judged[], resting: number, pool: ObservedPool
   const counts =
     resting === 0 ? inUse : withResting(expected.length, resting, inUse, filterByStanding('answers').length);
   const first = filterByStanding('failing')[0] ?? bad[0];
+  const fallback = pool?.servesCachedPages === true ? CACHED_PAGES : PANIC;
   const explain = (state: Condition['state'], summary: string): Condition => {
     const because = (why: string): string =>
-      `${summary} ${pool?.state === 'panic' ? `${endSentence(why)} ${PANIC}` : why}`;
+      `${summary} ${pool?.state === 'panic' ? `${endSentence(why)} ${fallback}` : why}`;
     return { state, reason: because(first?.reason ?? ''), lasting: first?.lasting && because(first.lasting) };
   };
   if (serving.length === 0) {

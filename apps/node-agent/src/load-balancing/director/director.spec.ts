@@ -212,6 +212,28 @@ describe('the director', () => {
     expect(countHealthEvents()).toBe(2);
   });
 
+  it('keeps the servers with cached pages through an outage, and never turns to the sorry server', async () => {
+    const weights = async () => (await kernel())?.realServers.map(({ config }) => config.weight);
+    const sorry = { id: ulid(), address: '10.0.0.99', port: 80, forwardingMethod: 'direct-routing' };
+    const checks = [{ ...tcp, rise: 3 }];
+    rig.alive.add(sorry.address);
+    await apply(
+      directing([{ ...checked(checks), pool: poolPolicy.parse({ sorryServers: [sorry], panicPercent: 0 }) }]),
+    );
+    await vi.waitFor(() => expect(rig.director.health(web.id, sorry.id)?.state).toBe('up'));
+    rig.cachedOnly.add('10.0.0.11').add('10.0.0.12');
+    rig.alive = new Set([sorry.address]);
+    await vi.waitFor(() => expect(rig.has('pool-changed')?.message).toContain('Visitors get only cached pages'));
+    await expect.poll(weights).toEqual([1, 1]);
+    rig.unreachable.add('10.0.0.12');
+    await expect.poll(weights).toEqual([1, 0]);
+    rig.alive.add('10.0.0.11');
+    const listChanges = () =>
+      rig.events.filter(({ event }) => event === 'pool-changed').map(({ message }) => message.split(':')[0]);
+    await expect.poll(listChanges).toEqual(['serving → panic', 'panic → serving']);
+    expect(host.ipvs.history.join('\n')).not.toContain(sorry.address);
+  });
+
   it('combines several checks, and probes sorry servers when the pool is down', async () => {
     const sorry = { id: ulid(), address: '10.0.0.99', port: 80, forwardingMethod: 'direct-routing' };
     rig.alive.add('10.0.0.99');

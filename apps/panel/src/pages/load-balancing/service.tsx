@@ -47,6 +47,11 @@ interface DialogsProps {
   readonly onClose: () => void;
 }
 
+function describePool(pool: Service['status']['pool']): string {
+  if (pool === null) return texts.states.unknown;
+  return pool.servesCachedPages === true ? t.cachedPool : t.pools[pool.state];
+}
+
 function Dialogs({ service, dialog, onClose }: DialogsProps): ReactElement | null {
   const navigate = useNavigate();
   if (dialog === null) return null;
@@ -83,7 +88,7 @@ function Facts({ service }: { service: Service }): ReactElement {
     [t.check, check === undefined ? texts.common.none : t.checkText(check.kind, check.rise, check.fall)],
     [texts.services.servers, texts.dashboard.of(status.servers.up, status.servers.total)],
     [texts.services.connections, String(status.activeConnections)],
-    [t.poolState, status.pool === null ? texts.states.unknown : t.pools[status.pool.state]],
+    [t.poolState, describePool(status.pool)],
     [t.newPerSecond, status.traffic === null ? '–' : String(status.traffic.connectionsPerSecond)],
     [t.counted, status.traffic === null ? '–' : status.traffic.totals.connections.toLocaleString()],
   ] as const;

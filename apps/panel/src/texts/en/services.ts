@@ -66,6 +66,7 @@ export const services = {
       panic: 'Panic: all servers are used',
       empty: 'Empty: no server is available',
     },
+    cachedPool: 'Panic: only cached pages are served',
     newPerSecond: 'New connections per second',
     noServers: 'No real servers yet',
     noServersWhy: 'This service cannot answer clients until you add a real server.',

@@ -48,6 +48,16 @@ describe('an HTTP check', () => {
   });
 
   it.each([
+    ['the store main hangs\nthis node serves only cached pages\n', true],
+    ['this node is shutting down\nthis node serves only cached pages\n', false],
+    ['the store main hangs', false],
+  ])('recognises a server with cached pages by the page %j: %s', async (page, servesCachedPages) => {
+    const result = await probePort(port, check({ target: `/unavailable/${encodeURIComponent(page)}` }));
+    expect(result).toMatchObject({ ok: false, servesCachedPages });
+    expect(result.reason.endsWith('because it serves only cached pages')).toBe(servesCachedPages);
+  });
+
+  it.each([
     [{}, true, 'answered 200 to GET /'],
     [{ target: '/301' }, true, 'answered 301 to GET /301'],
     [{ target: '/404' }, false, 'answered 404 to GET /404, wanted 200–399'],

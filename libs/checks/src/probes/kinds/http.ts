@@ -1,6 +1,6 @@
 import { request, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
-import { type HealthCheckOf, SHUTDOWN_NOTICES } from '#libs/contracts';
+import { CACHED_PAGES_NOTICE, type HealthCheckOf, SHUTDOWN_NOTICES } from '#libs/contracts';
 import { MAX_ANSWER_BYTES } from '../wire/conversation.js';
 import { mismatch } from '../wire/matching.js';
 import type { ProbeRun } from '../probe-run.js';
@@ -45,8 +45,11 @@ export async function probeHttp(check: HttpCheck, tls: TlsSettings | null, run: 
     const wanted = check.statuses.map(({ from, to }) => (from === to ? from : `${from}–${to}`)).join(', ');
     const unwanted = `${answered}, wanted ${wanted}`;
     run.atTimeout(() => unwanted);
-    run.isShuttingDown = await announcesShutdown(response);
-    run.fail(run.isShuttingDown ? `${answered}, because it is shutting down` : unwanted);
+    const page = await readNotice(response);
+    run.isShuttingDown = Object.values(SHUTDOWN_NOTICES).some((notice) => page.includes(notice));
+    if (run.isShuttingDown) run.fail(`${answered}, because it is shutting down`);
+    run.servesCachedPages = page.includes(CACHED_PAGES_NOTICE);
+    run.fail(run.servesCachedPages ? `${answered}, because it serves only cached pages` : unwanted);
   }
   if (check.expect === null) return answered;
   run.step(`the first ${MAX_ANSWER_BYTES} bytes of ${asked}`);
@@ -61,11 +64,11 @@ export async function probeHttp(check: HttpCheck, tls: TlsSettings | null, run: 
 /** A longer body is an error page, and is not worth the wait. */
 const NOTICE_BYTES_MAX = 1024;
 
-async function announcesShutdown(response: IncomingMessage): Promise<boolean> {
+/** Returns the body of an answer that may say why the server is unavailable, or else an empty text. */
+async function readNotice(response: IncomingMessage): Promise<string> {
   const bytes = Number(response.headers['content-length'] ?? Infinity);
-  if (response.statusCode !== 503 || bytes > NOTICE_BYTES_MAX) return false;
-  const text = await body(response).catch(() => '');
-  return Object.values(SHUTDOWN_NOTICES).some((notice) => text.includes(notice));
+  if (response.statusCode !== 503 || bytes > NOTICE_BYTES_MAX) return '';
+  return body(response).catch(() => '');
 }
 
 const ANY_TLS: TlsSettings = { verify: false, ca: null, serverName: null, certificate: null, key: null };

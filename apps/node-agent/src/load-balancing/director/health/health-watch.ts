@@ -51,6 +51,7 @@ const NOT_PROBED: HealthStatus = {
   lastLatencyMs: null,
   isUnreachable: false,
   isShuttingDown: false,
+  servesCachedPages: false,
 };
 
 /** Turns the checks in the document into tasks for the check engine, and their results into server health. */
@@ -143,7 +144,11 @@ export class HealthWatch {
     }
     const down = { ...health, lastingReason: this.combineChecksOf(watched, 'lastingReason').reason };
     const isUnreachable = statuses.every(({ state }) => state === 'down') && statuses.some((one) => one.isUnreachable);
-    return { ...down, isUnreachable, isShuttingDown: statuses.some((one) => one.isShuttingDown) };
+    const isShuttingDown = statuses.some((one) => one.isShuttingDown);
+    // Another check may find that visitors cannot reach the cached pages, for example through the virtual IP.
+    const isCutOff = isShuttingDown || statuses.some((one) => one.isUnreachable);
+    const servesCachedPages = !isCutOff && statuses.some((one) => one.servesCachedPages);
+    return { ...down, isUnreachable, isShuttingDown, servesCachedPages };
   }
 
   private combineChecksOf({ tasks, server }: Watched, wording: 'reason' | 'lastingReason'): ServerHealth {
