@@ -96,6 +96,7 @@ import { TrustedProxies1799600000000 } from './1799600000000-trusted-proxies.js'
 import { PublicAddresses1799600100000 } from './1799600100000-public-addresses.js';
 import { Firewall1799700000000 } from './1799700000000-firewall.js';
 import { PageCache1799800000000 } from './1799800000000-page-cache.js';
+import { SiteReplacements1799800000100 } from './1799800000100-site-replacements.js';
 import { SiteRequestSettings1799820000000 } from './1799820000000-site-request-settings.js';
 
 /** Every change of the schema in order; a released one is never edited. */
@@ -198,5 +199,6 @@ export const MIGRATIONS = [
   PublicAddresses1799600100000,
   Firewall1799700000000,
   PageCache1799800000000,
+  SiteReplacements1799800000100,
   SiteRequestSettings1799820000000,
 ];

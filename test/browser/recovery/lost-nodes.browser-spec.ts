@@ -127,6 +127,7 @@ it('answers a repeated request with the running operation', async () => {
 it('releases the restored sites, and names the others', async () => {
   expect((await finishAttempts(['blog'])).error?.message).toContain('the store main is incomplete. Not restored: blog');
   await expect.poll(listHeldSites, PATIENT).toEqual(['blog']);
+  expect(sections().sites?.served[0]).toMatchObject({ user: 'shop', phpRestartedAt: expect.any(String) as string });
   expect(sections().recoveries).toMatchObject([{ attemptId: null, pausesBackups: false }]);
   expect(sections().stores?.[0]?.folders.map(({ awaitsRecovery }) => awaitsRecovery)).toEqual([undefined, true]);
   await expect.poll(readAlarms, PATIENT).toContain('blog');

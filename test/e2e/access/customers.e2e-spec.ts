@@ -98,6 +98,11 @@ describe('a customer', () => {
     expect(answers.map(({ status }) => status)).toEqual([403, 403, 403]);
   });
 
+  it.each(['purge-cache', 'restart-php'])('may %s for their own site only', async (action) => {
+    const answers = [own, foreign].map(({ site }) => customer.post(`/sites/${site}/${action}`, {}));
+    expect((await Promise.all(answers)).map(({ status }) => status)).toEqual([202, 403]);
+  });
+
   it('cannot leave a change waiting for confirmation, which would block the operators', async () => {
     const answer = await customer.patch(`/sites/${own.site}?confirmWithinSeconds=60`, { spec: { php: false } });
     expect(answer.status).toBe(403);

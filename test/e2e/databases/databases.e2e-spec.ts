@@ -20,6 +20,7 @@ import { DatabaseFamilies } from '../../../apps/manager/src/monitoring/metrics/d
 import { renderFamilies } from '../../../apps/manager/src/monitoring/metrics/exposition.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
+import { readServedSite, restartsPhp } from '../harness/documents.js';
 import { HandMachine } from '../harness/hand-machine.js';
 import type { TestManager } from '../harness/manager.js';
 import { QueryCount } from '../harness/query-count.js';
@@ -304,6 +305,16 @@ describe('a database', () => {
       expect(JSON.stringify(await manager.query(`TABLE ${table}`)), table).not.toContain(PASSWORD);
   });
 
+  it.each([
+    ['dump shop shop_wp', false],
+    ['dump shop shop_wp --database-user anna', false],
+    ['import shop shop_wp old.sql', true],
+    ['import shop shop_wp old.sql --database-user anna', true],
+  ])("restarts its site's PHP after %s: %s", async (line, isRestarted) => {
+    await one.report();
+    expect(await restartsPhp(manager, 'shop', () => cli(`sites databases ${line} --wait`))).toBe(isRestarted);
+  });
+
   it("has the database's node guard a customer's import, unless an agent is too old for that", async () => {
     const readGuards = () =>
       manager.query(`SELECT payload ->> 'guardId' AS id FROM command WHERE type = 'database.guard-import'`);
@@ -362,8 +373,14 @@ describe('a database', () => {
       await Promise.allSettled([manager.app.get(FailedInstallations, { strict: false }).work()]);
       return manager.query(`SELECT name FROM site_object WHERE kind = 'cron-job'`);
     };
-    expect(await listJobsAfter('failed')).toEqual([]);
+    expect(await restartsPhp(manager, 'shop', async () => expect(await listJobsAfter('failed')).toEqual([]))).toBe(
+      true,
+    );
+    expect((await readServedSite(manager, 'shop')).usesPageCache).toBe(true);
     expect(await listJobsAfter('failed', 'succeeded', 'failed')).toEqual([{ name: 'wp-cron' }]);
+    Object.assign(order, { usesPageCache: false });
+    await listJobsAfter('succeeded');
+    expect((await readServedSite(manager, 'shop')).usesPageCache).toBeUndefined();
   });
 
   it('is exported, and applied again without a change', async () => {
@@ -452,6 +469,7 @@ describe('a database', () => {
     });
     expect(imported.body).toMatchObject({ operation: { state: 'succeeded' } });
     expect(imported.text).toContain(ACCOUNT.notes[0]);
+    expect(await readServedSite(manager, 'first')).toHaveProperty('phpRestartedAt');
     expect(serverOn(one)?.users.at(-1)).toMatchObject({
       name: 'old',
       passwordHash: FORMER_HASH,

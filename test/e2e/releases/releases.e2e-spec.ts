@@ -122,6 +122,16 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     expect(await database.rows(statement)).toEqual([{ isComplete: true }]);
   });
 
+  it.runIf(releasesWith('hosting.json').includes(name))(
+    'its sites keep their store’s name and follow changed links, in every revision too',
+    async () => {
+      const caches = { former_store: 'main', caches_links: false, uses_page_cache: false };
+      const statement = `SELECT DISTINCT body @> '${JSON.stringify(caches)}' AS "isComplete"
+      FROM (SELECT body FROM configuration_object WHERE type = 'site' UNION ALL SELECT to_jsonb(site) FROM site) sites`;
+      expect(await database.rows(statement)).toEqual([{ isComplete: true }]);
+    },
+  );
+
   it('its token works, and the cluster matches its documents for `apply`', async () => {
     // A document with an SMS password always counts as a change, so the release's export, which has none, is used where there is one.
     const documents = releasesWith('export.yaml').includes(name) ? 'export.yaml' : 'cluster.yaml';

@@ -140,6 +140,25 @@ it('applies a PHP site node by node, across a restart, and a static site to all 
   expect(await toldOf('shop.example')).toEqual(ALL);
 });
 
+it('sends a purge to all nodes at once, while another change waits for its waves', async () => {
+  const cached = await add('cached.example');
+  await ends(cached);
+  set('slow', ...ALL);
+  const made = await add('waiting.example');
+  const purge = (await admin.post(`/sites/${cached.object.id}/purge-cache`, {})).body as Made;
+  const purging = [...(await newestDocuments(manager)).values()].filter(({ sections }) =>
+    sections?.sites?.served.some(({ pagesPurgedAt }) => pagesPurgedAt !== undefined),
+  );
+  expect(purging.map(({ name }) => name).sort()).toEqual(ALL);
+  expect(await toldOf('waiting.example')).toEqual(['node-1']);
+  expect(await manager.query(`SELECT FROM site_roll_operation WHERE operation_id = '${purge.operation.id}'`)).toEqual(
+    [],
+  );
+  set('quick', ...ALL);
+  await ends(purge);
+  await ends(made);
+});
+
 it('halts at a node that fails, says so, and goes on when the node is repaired', async () => {
   set('failing', 'node-1');
   const made = await add('blog.example');

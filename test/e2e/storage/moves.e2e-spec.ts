@@ -4,6 +4,7 @@ import { KNOWN_SECTIONS, type MachineReport, type MachineState, type ObservedCop
 import type { MachineRole } from '#libs/domain';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
+import { readServedSite } from '../harness/documents.js';
 import type { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
@@ -180,7 +181,10 @@ describe('a site that moves to another store', () => {
 
   it('is paused, switched and released in this order, and leaves a copy behind', async () => {
     served.length = 0;
+    await database.rows(`UPDATE site SET former_store = 'main'`, []);
     const ended = await endOf(await begin({ store: 'fast' }));
+    const { formerStore, phpRestartedAt, pagesPurgedAt } = await readServedSite(manager, 'shop');
+    expect([formerStore, phpRestartedAt, pagesPurgedAt]).toEqual(['main', expect.any(String), expect.any(String)]);
     expect(ended).toMatchObject({ state: 'succeeded', percent: 100, result: { sites: [{ phase: 'moved' }] } });
     expect(served).toEqual(['paused on main', 'paused on fast', 'active on fast']);
     expect(await siteNow()).toMatchObject({
@@ -201,6 +205,7 @@ describe('a site that moves to another store', () => {
     const made = items.find(({ title }) => title.includes('Create the site'));
     expect((await admin.post(`/revisions/${made?.number ?? 0}/restore`, {})).status).toBe(202);
     expect((await siteNow()).spec.store).toBe('fast');
+    expect((await readServedSite(manager, 'shop')).formerStore).toBe('main');
   });
 
   it('keeps its former store from being removed until its copy is deleted', async () => {

@@ -17,7 +17,15 @@ import { keepAlarms } from '../records/alarms/keep-alarms.js';
 import type { Operation } from '../records/operations/operation.js';
 import { OperationsService } from '../records/operations/operations.service.js';
 import { type Ending, failWith, judgeMail, judgeRestore, type Verdict } from './judge-recovery.js';
-import { deleteSettled, readRecoveries, type Recovery, saveRecovery, titleOf } from './model/recovery.js';
+import {
+  deleteSettled,
+  listHeldSiteIds,
+  readRecoveries,
+  type Recovery,
+  saveRecovery,
+  titleOf,
+} from './model/recovery.js';
+import { markPhpRestarted } from '../sites/model/cache-times.js';
 
 const POLL_MS = 1000;
 /** Long enough for a reboot of the node, after which the restore continues. */
@@ -114,6 +122,7 @@ export class RecoveryWatch extends BackgroundLoop {
         await lockUntilCommit(tx, 'hosting');
         const isCurrent = (await readRecoveries(tx)).some((one) => one.id === id && one.operationId === operationId);
         if (isCurrent) await saveRecovery(tx, ended);
+        await markPhpRestarted(tx, [...listHeldSiteIds([recovery])]);
         if (ended.failure === null) await this.operations.complete(operationId, id, detail, tx);
         else await this.operations.failStep(operationId, id, detail, tx);
         return { subject: { type: kind, id, name }, before: null, after: { detail }, object: null };

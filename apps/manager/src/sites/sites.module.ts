@@ -20,6 +20,9 @@ import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { OperationsModule } from '../records/operations/operations.module.js';
 import { StoreUsers } from '../storage/stores/store-users.js';
 import { StoresModule } from '../storage/stores/stores.module.js';
+import { ReplacementWatch } from './caches/replacement-watch.js';
+import { SiteCachesController } from './caches/site-caches.controller.js';
+import { SiteCaches } from './caches/site-caches.service.js';
 import { AddressPairs } from './core/address-pairs.js';
 import { NewSiteNodes } from './core/new-nodes.js';
 import { SiteHistory } from './core/site-history.js';
@@ -68,7 +71,7 @@ import { RollingNodes } from './rolling/rolling-nodes.js';
     StoresModule,
     TypeOrmModule.forFeature([SiteEntity]),
   ],
-  controllers: [SitesController, HtaccessController, SiteLogsController],
+  controllers: [SitesController, HtaccessController, SiteLogsController, SiteCachesController],
   exports: [
     HostingMeasures,
     ReportsModule,
@@ -97,6 +100,8 @@ import { RollingNodes } from './rolling/rolling-nodes.js';
     PoolGate,
     RollingNodes,
     RollWatch,
+    SiteCaches,
+    ReplacementWatch,
   ],
 })
 export class SitesModule {

@@ -7,6 +7,7 @@ import { DatabaseWatch } from '../../../../apps/manager/src/databases/status/dat
 import { AbandonedTransfers } from '../../../../apps/manager/src/sites/backups/abandoned-transfers.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
 import { TestCluster } from '../../harness/cluster.js';
+import { restartsPhp } from '../../harness/documents.js';
 import { HandMachine } from '../../harness/hand-machine.js';
 import type { TestManager } from '../../harness/manager.js';
 import { queueTls } from '../../harness/queue-tls.js';
@@ -258,6 +259,17 @@ describe('the backups of a site', () => {
     ]);
     expect(storage.orders.splice(0)).toMatchObject([{ restores: 'mail', mailboxes: ['ada@shop.example'] }]);
     expect(database.orders.splice(0)).toMatchObject([{ store: null }]);
+  });
+
+  it.each([
+    ['', true],
+    [' --only-path html/a', true],
+    [' --only-database shop_wp', true],
+    [' --only-mailbox ada@shop.example', false],
+  ])('restart PHP after a restore with %j: %s', async (flags, isRestarted) => {
+    const restore = () => cli(`sites backups restore shop 2026-12-20${flags} --wait`);
+    expect(await restartsPhp(manager, 'shop', restore)).toBe(isRestarted);
+    for (const { orders } of [storage, database]) orders.length = 0;
   });
 
   it('replace nothing on one node if the other cannot fetch its part', async () => {

@@ -165,7 +165,7 @@ describe('the logs of a site', () => {
 });
 
 describe('the traffic of a site', () => {
-  const counted = { requests: 3, receivedBytes: 240, sentBytes: 780 };
+  const counted = { requests: 3, receivedBytes: 240, sentBytes: 780, pageRequests: 0, cacheHits: 0 };
   const day = new Date(NOON_MS).toISOString().slice(0, 10);
 
   it('is the sum of all nodes, however often it is fetched', async () => {
@@ -180,12 +180,19 @@ describe('the traffic of a site', () => {
   });
 
   it('keeps its monthly totals when old days are merged', async () => {
-    await manager.query(`INSERT INTO site_traffic VALUES ('${ids.shop}', '2020-02-03', 'a', 1, 10, 100),
-      ('${ids.shop}', '2020-02-29', 'b', 2, 20, 200), ('${ids.shop}', '2020-02-01', '', 4, 40, 400)`);
+    await manager.query(`INSERT INTO site_traffic VALUES ('${ids.shop}', '2020-02-03', 'a', 1, 10, 100, 1, 1),
+      ('${ids.shop}', '2020-02-29', 'b', 2, 20, 200, 2, 0), ('${ids.shop}', '2020-02-01', '', 4, 40, 400, 3, 2)`);
     const before = await readTraffic();
     await mergeOldDays(manager.app.get(Transactor, { strict: false }).reader, new Date());
     expect(await readTraffic()).toEqual(before);
-    expect(before.months[0]).toEqual({ period: '2020-02', requests: 7, receivedBytes: 70, sentBytes: 700 });
+    expect(before.months[0]).toEqual({
+      period: '2020-02',
+      requests: 7,
+      receivedBytes: 70,
+      sentBytes: 700,
+      pageRequests: 6,
+      cacheHits: 3,
+    });
     expect(await manager.query(`SELECT FROM site_traffic WHERE day < '2021-01-01'`)).toHaveLength(1);
   });
 });

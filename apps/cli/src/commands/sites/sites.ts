@@ -24,6 +24,7 @@ import { addMailServices } from '../mail/mail-services.js';
 import { addMail } from '../mail/mail.js';
 import { addMoves } from '../storage/moves.js';
 import { addSiteBackups } from './backups/site-backups.js';
+import { addCaches } from './php/caches.js';
 import { type PhpOptions, phpSpecOf, withPhpFlags } from './php/site-php.js';
 import { addRequestRules, type RequestOptions, requestSpecOf, withRequestFlags } from './requests/requests.js';
 import { addUploadAccounts } from './uploads/upload-accounts.js';
@@ -185,6 +186,7 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
   addMoves(noun, sessionOf);
   addImports(noun, sessionOf);
   addWordpress(noun, sessionOf, prompt);
+  addCaches(noun, sessionOf);
   addLogs(noun, sessionOf);
   addHtaccess(noun, sessionOf);
   addSiteBackups(noun, sessionOf, prompt);

@@ -14,6 +14,7 @@ import { ServiceConditions } from '../status/service-conditions.js';
 import { type Database, Databases } from './databases.service.js';
 import { describeTransfer, nameTransfer } from './transfer-operation.js';
 import { assertSitesAreRecovered } from '../../recovery/model/recovery.js';
+import { restartPhpAfter } from '../../sites/model/cache-times.js';
 
 /** Starts dumps and imports on the node that serves a database. */
 @Injectable()
@@ -54,6 +55,7 @@ export class DatabaseTransfers {
         const payload = { serviceId: spec.service, database: name };
         if (file === null) await this.outbox.add(tx, { ...command, type: 'database.dump', payload });
         else await this.outbox.add(tx, { ...command, type: 'database.import', payload: { ...payload, file } });
+        if (file !== null) await restartPhpAfter(tx, operation.id, siteId);
         return { subject, before: null, after: { node: machineName, file }, object: { database, operation } };
       },
     });

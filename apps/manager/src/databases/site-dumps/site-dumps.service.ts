@@ -21,6 +21,7 @@ import { readClaims } from '../model/claims.js';
 import { describeTransfer, nameTransfer } from '../objects/transfer-operation.js';
 import { ServiceConditions } from '../status/service-conditions.js';
 import type { CreateSiteDump } from './site-dump.dto.js';
+import { restartPhpAfter } from '../../sites/model/cache-times.js';
 
 const BEGINS_WITHIN_MS = 15 * 60_000;
 
@@ -90,6 +91,7 @@ export class SiteDumps {
             ...(guard && { guard: { id: guard.id, importUser: guard.importUser } }),
           },
         });
+        if (file !== null) await restartPhpAfter(tx, operation.id, siteId);
         return { subject, before: null, after: { node: node.name, user, file }, object: operation };
       },
     });

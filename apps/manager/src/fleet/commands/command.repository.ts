@@ -180,7 +180,8 @@ export class CommandRepository {
       `SELECT 1 FROM node_task WHERE operation_id = $1 UNION ALL SELECT 1 FROM drain WHERE operation_id = $1
        UNION ALL SELECT 1 FROM site_move WHERE operation_id = $1
        UNION ALL SELECT 1 FROM writer_role_order WHERE move->>'operationId' = $1
-       UNION ALL SELECT 1 FROM site_roll_operation WHERE operation_id = $1`,
+       UNION ALL SELECT 1 FROM site_roll_operation WHERE operation_id = $1
+       UNION ALL SELECT 1 FROM site_replacement WHERE operation_id = $1`,
       [operationId],
     );
     return rows.length > 0;

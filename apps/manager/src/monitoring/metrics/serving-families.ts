@@ -24,6 +24,7 @@ export class ServingFamilies {
       report === null ? [] : { ...report, node: name },
     );
     const visited = sites.filter(({ requests }) => requests > 0);
+    const cached = sites.filter(({ pageRequests }) => pageRequests > 0);
     return [
       gauge(
         'site_month_requests',
@@ -34,6 +35,16 @@ export class ServingFamilies {
         'site_month_sent_bytes',
         'Bytes that the site has sent in this calendar month.',
         visited.map(({ site, sentBytes }) => [{ site }, sentBytes]),
+      ),
+      gauge(
+        'site_month_page_requests',
+        'Requests for pages in this calendar month, while the site used the page cache.',
+        cached.map(({ site, pageRequests }) => [{ site }, pageRequests]),
+      ),
+      gauge(
+        'site_month_cache_hits',
+        'Requests that the page cache answered in this calendar month.',
+        cached.map(({ site, cacheHits }) => [{ site }, cacheHits]),
       ),
       limitFamily(reports, new Map(sites.map(({ id, site }) => [id, site]))),
       ...serverFamilies(reports),

@@ -8,6 +8,7 @@ import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import type { OperationsService } from '../../records/operations/operations.service.js';
+import { restartPhpAfter } from '../../sites/model/cache-times.js';
 
 interface ImportServices {
   readonly changes: ChangesService;
@@ -59,6 +60,7 @@ export async function applyImport<T extends CommandType>(
       const { type, payload } = command;
       const step = { name: `import:${node.name}`, title: command.title };
       await outbox.add(tx, { machineId: node.id, machineName: node.name, operationId, step, type, payload });
+      if (type === 'cpanel.import') await restartPhpAfter(tx, operationId, site.id);
       return 1;
     },
   });

@@ -20,6 +20,7 @@ import { StoreUsage } from '../../storage/stores/store-usage.js';
 import { importingMachine } from './importing-machine.js';
 import { assertNodeIsIdle, assertSiteIsIdle } from '../model/open-imports.js';
 import type { ExamineImport, ImportExaminationView, ImportSite } from './site-import.dto.js';
+import { restartPhpAfter } from '../../sites/model/cache-times.js';
 
 /** How long to wait for an agent to inspect a source. The agent itself stops after 45 seconds. */
 const PATIENCE_MS = 55_000;
@@ -107,6 +108,7 @@ export class SiteImports {
           },
           step: { name: `import:${site.name}`, title: `Import the pages on ${machineName}` },
         });
+        await restartPhpAfter(tx, operation.id, site.id);
         return { subject, before: null, after: { source, from: from ?? null }, object: { site, operation } };
       },
     });

@@ -19,6 +19,7 @@ import { type FileTerms, isPartial, nameParts, readRestoreRequest } from './rest
 import { SiteBackupContents } from './site-backup-contents.js';
 import type { RestoreSiteBackup, SiteBackupView, SitePartsChoice } from './site-backup.dto.js';
 import { assertCanRestoreParts, canRestoreParts, type Holder, SiteHolders, toSiteParts } from './site-holders.js';
+import { restartPhpAfter } from '../model/cache-times.js';
 
 const RESTORE_BEGINS_WITHIN_MS = 15 * 60_000;
 
@@ -120,6 +121,7 @@ export class SiteBackups {
       announce: async (tx, operationId) => {
         for (const line of lines) await this.operations.log(operationId, line, tx);
         await this.addCommands(tx, actor, operationId, order);
+        if (replacesWebData(order)) await restartPhpAfter(tx, operationId, site.id);
         return holders.length;
       },
     });
@@ -165,6 +167,11 @@ export class SiteBackups {
     }
   }
 }
+
+/** Mail and DNS zones are not in any page or script. */
+const replacesWebData = ({ type, holders, terms }: Order): boolean =>
+  type === 'backup.restore' &&
+  holders.some(({ store, databases }) => databases.length > 0 || (store !== null && terms?.restores !== 'mail'));
 
 function classify({ terms, holders }: Order): RunKind {
   if (terms === undefined) return 'backup';

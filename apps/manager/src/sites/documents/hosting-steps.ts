@@ -99,11 +99,18 @@ function directoryStep(store: string, was: StoreDirectory | undefined, is: Store
   );
 }
 
+const NO_TIMES = { pagesPurgedAt: null, phpRestartedAt: null };
+
 function siteSteps(was: ServedSite | undefined, is: ServedSite | undefined): PlannedStep[] {
   if (is === undefined) return [step(`stop serving ${was?.domains[0] ?? ''}`, 'the site was deleted')];
   const [domain = ''] = is.domains;
   if (is.state === 'suspended' && was?.state !== 'suspended')
     return [step(`suspend ${domain}`, 'visitors see a suspension page')];
+  if (was !== undefined && isDeepStrictEqual({ ...was, ...NO_TIMES }, { ...is, ...NO_TIMES })) {
+    const restart =
+      was.phpRestartedAt === is.phpRestartedAt ? [] : [step(`restart PHP of ${domain}`, 'it was requested')];
+    return [...restart, step(`purge the page cache of ${domain}`, 'it was requested')];
+  }
   if (was !== undefined && isDeepStrictEqual({ ...was, cronJobs: [] }, { ...is, cronJobs: [] }))
     return [step(`update the cron jobs of ${domain}`, 'they have changed, or a run was requested')];
   if (was !== undefined && isDeepStrictEqual({ ...was, uploadAccounts: [] }, { ...is, uploadAccounts: [] }))

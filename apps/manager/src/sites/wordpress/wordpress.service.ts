@@ -18,6 +18,7 @@ import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import type { Precondition } from '../../platform/http/headers/etag.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { InstallWordpress } from './wordpress.dto.js';
+import { restartPhpAfter } from '../model/cache-times.js';
 
 const PATIENCE_MS = 30_000;
 const ANY: Precondition = { kind: 'any' };
@@ -79,6 +80,7 @@ export class WordpressInstallations {
           type: 'wordpress.install',
           payload,
         });
+        await restartPhpAfter(tx, operationId, siteId);
         return 1;
       },
     });

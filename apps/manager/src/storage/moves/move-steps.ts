@@ -9,6 +9,7 @@ import { hasEnded, type MovePhase, type SiteMove } from '../model/site-move.js';
 import { SiteMoveRepository } from '../model/site-move.repository.js';
 import { StoreEntity } from '../model/store.entity.js';
 import { imminentPauseMs } from './move-forecast.js';
+import { markPhpRestarted } from '../../sites/model/cache-times.js';
 
 /** Why a move ended without moving its site. */
 export interface MoveEnd {
@@ -57,6 +58,11 @@ export class MoveSteps {
       if (phase === 'resuming') await this.moves.settle(tx, move);
       if (phase === 'moved') await this.conclude(tx, move);
     }
+    if (phase === 'resuming')
+      await markPhpRestarted(
+        tx,
+        group.map(({ siteId }) => siteId),
+      );
     if (phase === 'moved') return this.endOperation(tx, operationId);
     const line = LINES[phase];
     if (line !== undefined) await this.operations.log(operationId, `${subjectOf(group)} ${line}.`, tx);

@@ -23,6 +23,11 @@ const TRAFFIC_COLUMNS: readonly Column<Schemas['TrafficPeriodView']>[] = [
   { heading: 'REQUESTS', cell: ({ requests }) => requests },
   { heading: 'RECEIVED', cell: ({ receivedBytes }) => sizeText(receivedBytes) },
   { heading: 'SENT', cell: ({ sentBytes }) => sizeText(sentBytes) },
+  {
+    heading: 'CACHED',
+    cell: ({ pageRequests, cacheHits }) =>
+      pageRequests > 0 ? `${Math.floor((100 * cacheHits) / pageRequests)} %` : '',
+  },
 ];
 
 /** Adds `sites logs` and `sites traffic`. */
