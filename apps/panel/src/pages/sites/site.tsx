@@ -24,6 +24,7 @@ import { LogsCard } from './logs/logs-card.js';
 import { CopiesCard } from '../storage/moves/copies-card.js';
 import { MoveCard } from '../storage/moves/move-card.js';
 import { MoveDialog } from '../storage/moves/move-dialog.js';
+import { PageCacheCard } from './php/page-cache-card.js';
 import { PhpCard } from './php/php-card.js';
 import { RequestRuleCards, RequestsCard } from './requests/request-cards.js';
 import { siteHealth } from './site-health.js';
@@ -176,6 +177,7 @@ function Content({ site }: { site: Site }): ReactElement {
           </CardBody>
         </Card>
         <PhpCard site={site} />
+        {spec.state !== 'archived' && (spec.php || spec.usesPageCache) && <PageCacheCard site={site} />}
         <RequestsCard site={site} />
         {spec.certificate === null && spec.state !== 'archived' && <HttpsCard site={site} />}
         {status.copies.length > 0 && !isCustomer && <CopiesCard site={site} />}

@@ -14,6 +14,14 @@ export const sitePhp = {
     openBasedir: 'Limit file functions to the site’s directory (open_basedir)',
     openBasedirHelp: 'WordPress is much faster without this limit. Other sites stay out of reach either way.',
     shown: 'Yes',
+    cachesLinks: 'Remember where symbolic links lead',
+    cachesLinksHelp:
+      'PHP is much faster with this. If a deployment changes a link below the document root, restart PHP afterwards.',
+    links: 'Symbolic links',
+    linksCached: 'Remembered until PHP restarts',
+    linksFollowed: 'Checked on every request',
+    restart: 'Restart PHP',
+    restartedAt: 'Last restart',
     settings: {
       memoryLimitMegabytes: 'Memory per request (MB)',
       uploadLimitMegabytes: 'Largest upload (MB)',
@@ -47,6 +55,18 @@ export const sitePhp = {
     },
     reachedAt: (node: string, time: string) => `Last on ${node}, ${time}`,
     unenforced: 'The limits on memory, CPU and processes are not enforced everywhere',
+  },
+  pageCache: {
+    title: 'Page cache',
+    about:
+      'Anonymous visitors get stored pages without waiting for PHP, even during a failover. A page is stored only if the application allows it.',
+    use: 'Use the page cache',
+    hitRate: 'Hit rate',
+    hits: (percent: number, hits: number, requests: number) =>
+      `${percent} % (${hits.toLocaleString()} of ${requests.toLocaleString()} pages since yesterday)`,
+    noRequests: 'No page was requested since yesterday',
+    purge: 'Purge the cache',
+    purgedAt: 'Last purge',
   },
   htaccess: {
     title: '.htaccess files',
@@ -83,7 +103,8 @@ export const sitePhp = {
     open: 'Install WordPress…',
     install: 'Install WordPress',
     title: (site: string) => `Install WordPress in ${site}`,
-    about: "WordPress replaces the site's pages, which are kept next to it. It needs an empty database of this site.",
+    about:
+      "WordPress replaces the site's pages, which are kept next to it. It needs an empty database of this site. The page cache is turned on.",
     source: 'WordPress archive',
     sourceHelp: 'Copy the tar archive from wordpress.org into /srv/imports on one app server.',
     adminEmail: 'Mail address of the WordPress admin',

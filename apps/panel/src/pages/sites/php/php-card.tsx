@@ -6,6 +6,7 @@ import { texts } from '../../../texts/index.js';
 import { exactly } from '../../../texts/times.js';
 import { ActionButton } from '../../../ui/action-button.js';
 import { Fact } from '../../../ui/fact.js';
+import { useCacheAction } from './cache-action.js';
 import { LIMIT_NAMES, LimitsDialog, PhpDialog, SETTING_NAMES } from './php-dialogs.js';
 
 type Site = Schemas['SiteView'];
@@ -31,7 +32,7 @@ function Notices({ limitHits, unenforcedOn }: Schemas['SitePhpStatusView']): Rea
   );
 }
 
-function Facts({ name, spec: { php, documentRoot, phpSettings, limits } }: Site): ReactElement {
+function Facts({ name, spec: { php, documentRoot, phpSettings, cachesLinks, limits }, status }: Site): ReactElement {
   return (
     <DescriptionList isCompact isHorizontal isFluid>
       <Fact term={t.documentRoot}>{`/srv/www/${name}/html/${documentRoot}`}</Fact>
@@ -42,6 +43,8 @@ function Facts({ name, spec: { php, documentRoot, phpSettings, limits } }: Site)
         </Fact>
       ))}
       {php && phpSettings.displayErrors === true && <Fact term={t.displayErrors}>{t.shown}</Fact>}
+      {php && <Fact term={t.links}>{cachesLinks ? t.linksCached : t.linksFollowed}</Fact>}
+      {php && status.php.restartedAt !== null && <Fact term={t.restartedAt}>{exactly(status.php.restartedAt)}</Fact>}
       {LIMIT_NAMES.map((limit) => (
         <Fact key={limit} term={t.limits[limit]}>
           {limit === 'cpuPercent' && limits[limit] === 0 ? t.noLimit : limits[limit]}
@@ -55,6 +58,7 @@ function Facts({ name, spec: { php, documentRoot, phpSettings, limits } }: Site)
 export function PhpCard({ site }: { site: Site }): ReactElement {
   const [open, setOpen] = useState<'php' | 'limits' | null>(null);
   const close = (): void => setOpen(null);
+  const restart = useCacheAction(site, 'restart-php', t.restart);
   return (
     <Card isCompact>
       <CardTitle component="h2">{t.title}</CardTitle>
@@ -74,8 +78,10 @@ export function PhpCard({ site }: { site: Site }): ReactElement {
             <ActionButton scope="sites:write" variant="secondary" onClick={() => setOpen('limits')}>
               {t.changeLimits}
             </ActionButton>
+            {site.spec.php && restart.button}
           </Flex>
         )}
+        {restart.problem}
       </CardBody>
       {open === 'php' && <PhpDialog site={site} onClose={close} />}
       {open === 'limits' && <LimitsDialog site={site} onClose={close} />}

@@ -1,5 +1,4 @@
 import { Checkbox } from '@patternfly/react-core';
-import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
@@ -9,7 +8,7 @@ import { texts } from '../../../texts/index.js';
 import { Choice } from '../../../ui/dialogs/choices.js';
 import { TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../../../ui/dialogs/form-dialog.js';
-import { useToasts } from '../../../ui/toasts/toasts.js';
+import { useSiteChange } from './use-site-change.js';
 
 const t = texts.sitePhp;
 export const SETTING_NAMES = Object.keys(t.settings) as (keyof typeof t.settings)[];
@@ -28,8 +27,7 @@ interface SpecDialogProps extends DialogProps {
 }
 
 export function SpecDialog({ site, spec, children, ...form }: SpecDialogProps): ReactElement {
-  const queries = useQueryClient();
-  const { trackOperation } = useToasts();
+  const showChange = useSiteChange();
   const { dialog, patchOf } = useTwoEditors(site, { spec });
   const save = (attempt: Attempt) => answerOf(api.PATCH('/api/v1/sites/{id}', { ...patchOf(attempt) }));
   return (
@@ -39,10 +37,7 @@ export function SpecDialog({ site, spec, children, ...form }: SpecDialogProps): 
       submit={texts.sites.save}
       send={save}
       trial={save}
-      onDone={({ operation }) => {
-        trackOperation(operation);
-        void queries.invalidateQueries({ queryKey: ['sites'] });
-      }}
+      onDone={(answer) => void showChange(answer)}
     >
       {children}
     </FormDialog>
@@ -71,6 +66,7 @@ export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
   const [version, setVersion] = useState(present.version ?? '');
   const [displayErrors, setDisplayErrors] = useState(present.displayErrors ?? false);
   const [openBasedir, setOpenBasedir] = useState(present.openBasedir ?? true);
+  const [cachesLinks, setCachesLinks] = useState(site.spec.cachesLinks);
   const { changed, fieldOf } = useNumbers(SETTING_NAMES, present);
   const phpSettings = {
     ...changed,
@@ -79,7 +75,7 @@ export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
     ...(openBasedir === (present.openBasedir ?? true) ? {} : { openBasedir }),
   };
   const versions = [...new Set(['', ...site.status.php.versions, version])];
-  const spec = { documentRoot: documentRoot.trim(), phpSettings };
+  const spec = { documentRoot: documentRoot.trim(), cachesLinks, phpSettings };
   return (
     <SpecDialog site={site} title={t.changeTitle(site.title)} spec={spec} isFit onClose={onClose}>
       <TextField
@@ -100,6 +96,13 @@ export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
       {SETTING_NAMES.map((name) => (
         <TextField key={name} label={t.settings[name]} pointer={`/spec/phpSettings/${name}`} {...fieldOf(name)} />
       ))}
+      <Checkbox
+        id="site-php-links"
+        label={t.cachesLinks}
+        description={t.cachesLinksHelp}
+        isChecked={cachesLinks}
+        onChange={(_event, checked) => setCachesLinks(checked)}
+      />
       <Checkbox
         id="site-php-errors"
         label={t.displayErrors}
