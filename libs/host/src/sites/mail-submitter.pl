@@ -17,12 +17,23 @@ my $TIME_LIMIT = 120;
 my $NOBODY = 65534;
 # The exit status with which msmtp says that the relay works, but has refused this message.
 my $EX_DATAERR = 65;
-my ($directory, $log_directory, $fixed_sender, $msmtp_configuration, %sites, %uid_of_pid, %signalled);
+my $EX_IOERR = 74;
+my ($directory, $log_directory, $fixed_sender, $msmtp_configuration, %sites, %uid_of_pid, %signalled, @with_own_tmp);
 
 sub read_file {
   open my $file, '<', $_[0] or return '';
   local $/;
   return <$file> // '';
+}
+
+# msmtp keeps the headers of a message in /tmp, whatever TMPDIR says. Others can fill that, and a message could fill it
+# for them. Returns the start of a command that runs in the same process with a /tmp of its own, or nothing if the node
+# does not allow that.
+sub find_tmp_wrapper {
+  my @mount = ('mount', '-n', '-t', 'tmpfs', '-o', 'mode=1777,nosuid,nodev,noexec,size=' . 3 * $MESSAGE_BYTES, 'tmpfs', '/tmp');
+  my $script = 'my $count = shift; system(splice @ARGV, 0, $count) == 0 and exec @ARGV; exit 1';
+  my @wrapper = ('unshare', '--mount', '--propagation', 'slave', '/usr/bin/perl', '-e', $script, '--', scalar @mount, @mount);
+  return system(@wrapper, 'true') == 0 ? @wrapper : ();
 }
 
 sub load_table {
@@ -82,8 +93,10 @@ sub add_to_count {
 # Returns the exit status of msmtp and its first line of output. msmtp runs unprivileged, and its files have no names.
 sub run_msmtp {
   my ($sender, $recipients, $beginning, $connection) = @_;
+  local $ENV{TMPDIR} = $directory;
   open my $configuration, '+>', undef and open my $output, '+>', undef or die "cannot create a file: $!\n";
-  syswrite $configuration, $msmtp_configuration;
+  (syswrite($configuration, $msmtp_configuration) // -1) == length $msmtp_configuration
+    or return ($EX_IOERR, "cannot write the settings of msmtp in $directory: $!");
   chown $NOBODY, $NOBODY, $configuration;
   fcntl $configuration, F_SETFD, 0;
   my @as_nobody = ('setpriv', "--reuid=$NOBODY", "--regid=$NOBODY", '--clear-groups', '--no-new-privs', '--pdeathsig=KILL');
@@ -91,7 +104,7 @@ sub run_msmtp {
   my $pid = open(my $input, '|-') // die "cannot start msmtp: $!\n";
   if ($pid == 0) {
     open $_, '>&', $output for \*STDOUT, \*STDERR;
-    exec @as_nobody, @msmtp or POSIX::_exit(127);
+    exec @with_own_tmp, @as_nobody, @msmtp or POSIX::_exit(127);
   }
   print $input $beginning;
   my $size = length $beginning;
@@ -152,6 +165,7 @@ $SIG{PIPE} = 'IGNORE';
 umask 0177;
 my $own_text = read_file($0);
 load_table();
+@with_own_tmp = find_tmp_wrapper();
 my $listener;
 unlink "$directory/new.sock", "$directory/failure";
 socket($listener, AF_UNIX, SOCK_STREAM, 0)
