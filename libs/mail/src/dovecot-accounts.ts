@@ -10,7 +10,7 @@ const SCHEMES: Readonly<Record<string, string>> = {
   $5: 'SHA256-CRYPT',
   $6: 'SHA512-CRYPT',
 };
-const FAILED_LOGIN = /^[^(\n]* auth[^(\n]*\([^,()\n]*,([\d.]+)[,)].*: (?:Password mismatch|unknown user)/gm;
+const FAILED_LOGIN = /^[^(\n]* auth[^(\n]*\(([^,()\n]*),([\d.]+)[,)].*: (?:Password mismatch|unknown user)/gm;
 
 export function renderPasswords({ service, mailboxes }: MailPlan): string {
   const lines = mailboxes.flatMap(({ address, passwordHash: hash }) =>
@@ -59,9 +59,13 @@ if header :is "X-Spam" "Yes" {
   return `${filing}vacation :days 7${subject} :from ${quote(address)} :addresses [${addresses}] ${quote(reply.text)};\n`;
 }
 
-/** Returns the client's address for each wrong user name or password in a part of Dovecot's log. */
-export const listFailedLogins = (log: string): string[] =>
-  [...log.matchAll(FAILED_LOGIN)].map(([, address = '']) => address);
+/** Returns the client's address and the name that it sent for each failed login in a part of Dovecot's log. */
+export const listFailedLogins = (log: string): { address: string; account: string }[] =>
+  [...log.matchAll(FAILED_LOGIN)].map(([, account = '', address = '']) => ({
+    address,
+    account: account.toLowerCase(),
+  }));
 
-export const renderBlockedAddresses = (addresses: readonly string[]): string =>
-  addresses.map((address) => `${address}:\n`).join('');
+/** Each source is an address, or `ADDRESS/MAILBOX` if the address is blocked for that mailbox alone. */
+export const renderBlockedAddresses = (sources: readonly string[]): string =>
+  sources.map((source) => `${source}:\n`).join('');

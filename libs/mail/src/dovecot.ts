@@ -101,6 +101,12 @@ passdb {
 }
 passdb {
   driver = passwd-file
+  args = username_format=%{rip}/%Lu ${paths.blockList}
+  deny = yes
+  auth_verbose = no
+}
+passdb {
+  driver = passwd-file
   args = ${paths.dovecot}/passwords
 }
 userdb {
@@ -135,6 +141,13 @@ passdb blocked {
   driver = passwd-file
   passwd_file_path = ${paths.blockList}
   auth_username_format = %{remote_ip}
+  deny = yes
+  auth_verbose = no
+}
+passdb blocked-for-mailbox {
+  driver = passwd-file
+  passwd_file_path = ${paths.blockList}
+  auth_username_format = %{remote_ip}/%{user | lower}
   deny = yes
   auth_verbose = no
 }

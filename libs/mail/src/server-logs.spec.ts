@@ -47,6 +47,11 @@ describe(listFailedLogins.name, () => {
     ['auth: Info: passwd-file(gone@shop.example): unknown user', []],
     ['lmtp(ada@shop.example)<1><x>: Info: msgid= auth(a,192.0.2.9): Password mismatch', []],
   ])('reads %s', (line, addresses) => {
-    expect(listFailedLogins(`Dec 28 23:20:45 ${line}\n`)).toEqual(addresses);
+    expect(listFailedLogins(`Dec 28 23:20:45 ${line}\n`).map(({ address }) => address)).toEqual(addresses);
+  });
+
+  it('reads the name of the account', () => {
+    const line = 'Dec 28 23:20:45 auth(Bob@blog.example,192.0.2.4,sasl:plain)<S>: Info: passwd-file: Password mismatch';
+    expect(listFailedLogins(line)).toEqual([{ address: '192.0.2.4', account: 'bob@blog.example' }]);
   });
 });

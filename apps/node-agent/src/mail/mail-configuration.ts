@@ -14,7 +14,7 @@ import {
 } from '#libs/mail';
 import { readFileId } from '../shared/file-id.js';
 import type { Log } from '../shared/log.js';
-import { LoginBrake } from '../shared/login-brake.js';
+import { type FailedLogin, LoginBrake } from '../shared/login-brake.js';
 import { ConfigFiles } from './config-files.js';
 import { DOVECOT_PROGRAM } from './mail-daemons.js';
 import {
@@ -114,12 +114,27 @@ export class MailConfiguration {
     return stdout.startsWith('2.3.') ? '2.3' : '2.4';
   }
 
+  /**
+   * All sites of an app server share its address, so that address is blocked only for the mailbox whose password was
+   * guessed. The login of `mail()` is no mailbox, and is never blocked.
+   */
+  private readFailedLogins(text: string): FailedLogin[] {
+    const logins = listFailedLogins(text);
+    if (logins.length === 0) return [];
+    const mailboxes = new Set(this.plan?.mailboxes.map(({ address }) => address));
+    return logins.flatMap((login): FailedLogin[] => {
+      if (this.plan?.service.appServerAddresses.includes(login.address) !== true) return [login.address];
+      return mailboxes.has(login.account) ? [login] : [];
+    });
+  }
+
   private createBrake(): LoginBrake {
     const { places, clock, log } = this.options;
     const { dovecotLog: loginLog, blockList } = mailPathsOf(places);
-    const readFailedLogins = (text: string): string[] =>
-      listFailedLogins(text).filter((address) => this.plan?.service.appServerAddresses.includes(address) !== true);
-    const formats = { readFailedLogins, renderBlockList: renderBlockedAddresses };
+    const formats = {
+      readFailedLogins: (text: string) => this.readFailedLogins(text),
+      renderBlockList: renderBlockedAddresses,
+    };
     return new LoginBrake({ name: 'mail', loginLog, blockList, maxLogBytes: Infinity, ...formats }, clock, log);
   }
 }

@@ -12,6 +12,7 @@ import {
   type ServedMailbox,
   type ServedMailDomain,
   type ServedSite,
+  SITES_LOGIN,
 } from '#libs/contracts';
 import { LinuxSites, SpawnRunner } from '#libs/host';
 import { createDkimKey, listMailRecords, mailPathsOf } from '#libs/mail';
@@ -341,6 +342,32 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
     await expect.poll(() => rig.reconcile().then(() => login(PASSWORD)), SOON).toMatch(/Login denied/);
     expect(await curl('imaps://HOST/', 'bob@blog.example')).toContain('INBOX');
     expect(await readFile(mailPathsOf(rig.places).blockList, 'utf8')).toBe(`${ADDRESSES.guesser}:\n`);
+  });
+
+  it('blocks an app server only for the mailbox whose password is guessed from there', async () => {
+    const login = (name: string, password = PASSWORD) =>
+      rig.world.runClient(
+        [
+          'curl',
+          '-sSk',
+          '-m',
+          '100',
+          '-u',
+          `${name}:${password}`,
+          '--interface',
+          ADDRESSES.node,
+          `imaps://${ADDRESSES.mail}/`,
+        ],
+        rig.world.node,
+      );
+    const guesses = Array.from({ length: 10 }, (_, n) => `guess-${n}`);
+    await Promise.all(guesses.flatMap((guess) => [login('Eve@blog.example', guess), login(SITES_LOGIN, guess)]));
+    const readBlocked = () => rig.reconcile().then(() => readFile(mailPathsOf(rig.places).blockList, 'utf8'));
+    await expect.poll(readBlocked, SOON).toContain(`${ADDRESSES.node}/eve@blog.example:`);
+    await expect.poll(() => login('EVE@blog.example'), SOON).toMatch(/Login denied/);
+    expect(await login('ada@shop.example')).toContain('INBOX');
+    expect(await curl('imaps://HOST/', 'eve@blog.example')).toContain('INBOX');
+    expect(await readBlocked()).not.toContain(SITES_LOGIN);
   });
 
   it('lets a suspended site receive, but not send', async () => {

@@ -16,13 +16,16 @@ interface Source {
   readonly untilMs: number;
 }
 
+/** With `account`, the failure counts only against that account, and the source is `ADDRESS/ACCOUNT`. */
+export type FailedLogin = string | { readonly address: string; readonly account: string };
+
 /** A server that logs wrong passwords, and reads a list of blocked addresses at each login. */
 export interface BrakedServer {
   readonly name: string;
   readonly loginLog: string;
   readonly blockList: string;
   /** Returns the client's address for each failed login in a part of the log. */
-  readonly readFailedLogins: (text: string) => readonly string[];
+  readonly readFailedLogins: (text: string) => readonly FailedLogin[];
   readonly renderBlockList: (sources: readonly string[]) => string;
   /** The size above which the log is emptied. */
   readonly maxLogBytes: number;
@@ -44,8 +47,9 @@ export class LoginBrake {
   async check(): Promise<void> {
     const nowMs = this.clock.monotonicMs();
     for (const [source, { untilMs }] of this.sources) if (untilMs <= nowMs) this.sources.delete(source);
-    for (const address of this.server.readFailedLogins(await this.readNewLines())) {
-      if (ipaddr.isValid(address)) this.countFailure(sourceOf(address), nowMs);
+    for (const login of this.server.readFailedLogins(await this.readNewLines())) {
+      if (typeof login !== 'string') this.countFailure(`${login.address}/${login.account}`, nowMs);
+      else if (ipaddr.isValid(login)) this.countFailure(sourceOf(login), nowMs);
     }
     const blocked = [...this.sources].filter(([, { failures }]) => failures >= MAX_FAILURES);
     const list = this.server.renderBlockList(blocked.map(([source]) => source));
