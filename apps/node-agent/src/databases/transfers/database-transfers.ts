@@ -1,5 +1,5 @@
 import { rename, rm, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { pipeline, type Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
 import type { CommandPayload, HostedDatabase } from '#libs/contracts';
@@ -16,6 +16,7 @@ import { guardImport } from './guard-import.js';
 import { explainUnsaved } from './load-dump.js';
 import { TableLockedError } from './lock-waits.js';
 import { checkDump, type CheckedDump, importDumps } from './import-dumps.js';
+import { markAsOwners, removeOldOwnerDumps } from './owner-dumps.js';
 import { writeDumpFile } from './temporary-dumps.js';
 
 export interface DumpResult {
@@ -40,6 +41,12 @@ export function describeImport(name: string, outcome: string, { previousDump, no
 /** Sets a note about the dump that is written before an import apart from the notes about the imported one. */
 export const markAsPrevious = (note: string): string => `Previous contents: ${note}`;
 
+interface ReplacementOptions {
+  readonly discardsDamaged?: boolean | undefined;
+  /** Only the newest few dumps of the previous contents are kept for restores by the site's owner. */
+  readonly isByOwner?: boolean | undefined;
+}
+
 const DUMP_MS = 4 * HOUR_MS;
 /** A restore waits for the dump of the previous contents, and the default level is several times slower. */
 const COMPRESSION = { level: 1, chunkSize: 2 ** 16 };
@@ -56,7 +63,7 @@ export class DatabaseTransfers {
 
   async dump(order: CommandPayload<'database.dump'>): Promise<DumpResult> {
     const { service, database } = await this.find(order);
-    return this.writeDump(service.access(), database);
+    return this.writeDump(service.access(), database, nameDump(database.name, this.clock.now()));
   }
 
   async import(order: CommandPayload<'database.import'>): Promise<ImportResult> {
@@ -72,9 +79,9 @@ export class DatabaseTransfers {
   replace(
     serviceId: string,
     paths: ReadonlyMap<string, string>,
-    { discardsDamaged = false }: { readonly discardsDamaged?: boolean | undefined } = {},
+    { discardsDamaged = false, isByOwner = false }: ReplacementOptions = {},
   ): Promise<Map<string, ImportResult>> {
-    return this.load(serviceId, paths, { startsWithCopy: false, discardsDamaged });
+    return this.load(serviceId, paths, { startsWithCopy: false, discardsDamaged }, isByOwner);
   }
 
   async guard(order: CommandPayload<'database.guard-import'>): Promise<null> {
@@ -94,6 +101,7 @@ export class DatabaseTransfers {
     serviceId: string,
     paths: ReadonlyMap<string, string>,
     terms: CheckpointTerms,
+    isByOwner = false,
   ): Promise<Map<string, ImportResult>> {
     const dumps: CheckedDump[] = [];
     const results = new Map<string, ImportResult>();
@@ -105,7 +113,7 @@ export class DatabaseTransfers {
     }
     if (service === undefined) return results;
     for (const { database, notes } of dumps) {
-      const previous = await this.saveContents(service.access(), database).catch((error: unknown) => {
+      const previous = await this.saveContents(service.access(), database, isByOwner).catch((error: unknown) => {
         if (!terms.discardsDamaged || error instanceof TableLockedError) explainUnsaved(error);
         notes.unshift(`Its previous contents could not be dumped, and were discarded: ${messageOf(error)}`);
         return null;
@@ -131,14 +139,21 @@ export class DatabaseTransfers {
   }
 
   /** Returns null if the database is empty. */
-  private async saveContents(access: SqlAccess, database: HostedDatabase): Promise<DumpResult | null> {
-    return (await isDatabaseEmpty(access, database.name)) ? null : this.writeDump(access, database);
+  private async saveContents(
+    access: SqlAccess,
+    database: HostedDatabase,
+    isByOwner: boolean,
+  ): Promise<DumpResult | null> {
+    if (await isDatabaseEmpty(access, database.name)) return null;
+    const fileName = nameDump(database.name, this.clock.now());
+    const dump = await this.writeDump(access, database, isByOwner ? markAsOwners(fileName) : fileName);
+    if (isByOwner) await removeOldOwnerDumps(this.files.path, database.name, basename(dump.file));
+    return dump;
   }
 
-  private async writeDump(access: SqlAccess, { name }: HostedDatabase): Promise<DumpResult> {
+  private async writeDump(access: SqlAccess, { name }: HostedDatabase, fileName: string): Promise<DumpResult> {
     // Listing creates the directory, and checks that only root can write to it.
     await this.files.list();
-    const fileName = nameDump(name, this.clock.now());
     const [file, unfinished] = [join(this.files.path, fileName), join(this.files.path, `.${fileName}`)];
     try {
       const output = (from: Readable): Promise<void> =>

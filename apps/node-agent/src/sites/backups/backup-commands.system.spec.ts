@@ -1,4 +1,4 @@
-import { readdir, stat } from 'node:fs/promises';
+import { readdir, stat, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { backupList, type SiteParts } from '#libs/contracts';
@@ -122,6 +122,18 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
     lines.length = 0;
     await restore({ store: null });
     expect(lines.join(' ')).toContain('Its previous contents are in');
+  });
+
+  it("keeps three dumps of the previous contents for an owner's restores, and all others", async () => {
+    const directory = join(node.directory, 'imports');
+    const ofOwner = ['01', '02', '03'].map((day) => `shop-wp-202001${day}T000000000Z.before-owner-restore.sql.gz`);
+    const ofAnotherDatabase = 'shop-wp-2-20190101T000000000Z.before-owner-restore.sql.gz';
+    const others = [...(await readdir(directory)), ofAnotherDatabase];
+    for (const name of [...ofOwner, ofAnotherDatabase]) await writeFile(join(directory, name), '');
+    await restore({ store: null, hidesDestination: true });
+    const [dump = ''] = /\S+\.sql\.gz/.exec(lines.at(-1) ?? '') ?? [];
+    expect((await readdir(directory)).sort()).toEqual([...others, ...ofOwner.slice(1), basename(dump)].sort());
+    await node.agent.transfers.import({ serviceId: server.id, database: shop.name, file: basename(dump) });
   });
 
   it('replaces a database that cannot be dumped only on request', async () => {

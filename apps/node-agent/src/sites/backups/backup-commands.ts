@@ -100,7 +100,7 @@ async function restoreBackup(
 
 async function restoreDatabases(
   { databaseBackups, databaseTransfers }: BackupParts,
-  { databaseIds, backup, discardsDamaged, isTrial }: CommandPayload<'backup.restore'>,
+  { databaseIds, backup, discardsDamaged, isTrial, hidesDestination }: CommandPayload<'backup.restore'>,
   context: CommandContext,
   files: LeaderState,
 ): Promise<void> {
@@ -111,7 +111,7 @@ async function restoreDatabases(
     if (isTrial === true) return;
     await files.released;
     const results = await databaseTransfers
-      .replace(selection.id, paths, { discardsDamaged })
+      .replace(selection.id, paths, { discardsDamaged, isByOwner: hidesDestination })
       .catch((cause: unknown) => {
         throw cause instanceof DomainError ? new RestoreRefused(cause.code, cause.message, { cause }) : cause;
       });
