@@ -3,6 +3,7 @@ import { DomainError, type FieldFault } from '#libs/errors';
 import type { ValidationError } from 'class-validator';
 import { SCHEMA_CONSTRAINT, schemaOf } from '../../schemas/follows-schema.js';
 import { ERRORS_MAX, schemaFaults, wrongType } from '#libs/nest-kit';
+import { findBrokenText } from './broken-text.js';
 import { escapePointer, findSizeFaults, unknownField } from './size-check.js';
 
 /** Converts class-validator errors to faults with JSON Pointers (RFC 6901) below `base`. */
@@ -93,6 +94,9 @@ export class StrictValidationPipe extends ValidationPipe {
       }
       const sizeFaults = this.toValidate(metadata) ? findSizeFaults(value, metadata.metatype) : [];
       if (sizeFaults.length > 0) throw invalidInput(sizeFaults);
+      // This comes before the rules of the fields, because the rule for mail addresses throws on such a text.
+      const broken = findBrokenText(value);
+      if (broken !== null) throw invalidInput([broken]);
     }
     try {
       return (await super.transform(value, metadata)) as unknown;
