@@ -98,6 +98,7 @@ import { Firewall1799700000000 } from './1799700000000-firewall.js';
 import { PageCache1799800000000 } from './1799800000000-page-cache.js';
 import { SiteReplacements1799800000100 } from './1799800000100-site-replacements.js';
 import { SiteRequestSettings1799820000000 } from './1799820000000-site-request-settings.js';
+import { OwnerLimits1799830000000 } from './1799830000000-owner-limits.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -201,4 +202,5 @@ export const MIGRATIONS = [
   PageCache1799800000000,
   SiteReplacements1799800000100,
   SiteRequestSettings1799820000000,
+  OwnerLimits1799830000000,
 ];

@@ -8086,6 +8086,16 @@ export interface components {
              * @default 100
              */
             mailsPerHour?: number;
+            /**
+             * @description The owner may add databases until their quotas, including those of removed ones, add up to this. 0 means no limit.
+             * @default 5120
+             */
+            databaseMegabytes?: number;
+            /**
+             * @description Simultaneous connections from all nodes. The site's database users get equal shares, each at most half.
+             * @default 200
+             */
+            databaseConnections?: number;
         };
         /**
          * @description Whether `index.php` or `index.html` answers for a directory that has both. New sites have `php-first`.
@@ -12362,6 +12372,10 @@ export interface components {
         ChangeControlSpecView: {
             /** @example 500 */
             keptRevisions: number;
+            /** @example 90 */
+            keptDays: number;
+            /** @example 1000 */
+            ownerChangesPerDay: number;
             /** @example 10 */
             maxServices: number;
             /** @example 50 */
@@ -12389,6 +12403,10 @@ export interface components {
         ChangeControlSpecPatch: {
             /** @description The number of revisions to keep. The current revision is always kept. */
             keptRevisions?: number;
+            /** @description Revisions of this many days are kept, even if they are more than `keptRevisions`. */
+            keptDays?: number;
+            /** @description How many revisions a customer, or a viewer with a grant on a site, may create in 24 hours. */
+            ownerChangesPerDay?: number;
             /** @description The most services that one change may modify or remove without `confirmBlastRadius`. */
             maxServices?: number;
             /**

@@ -67,6 +67,9 @@ export const hostedDatabase = z.object({
 export const importUserOf = (database: Pick<HostedDatabase, 'id'>): string =>
   `${OWN_SQL_PREFIX}_${database.id.toLowerCase()}`;
 
+/** What a user may have unless its entry says otherwise, and with an agent before release 0.4. */
+export const DEFAULT_USER_CONNECTIONS = 100;
+
 export const hostedDatabaseUser = z.object({
   id,
   siteId: id,
@@ -77,6 +80,8 @@ export const hostedDatabaseUser = z.object({
   isReadOnly: z.boolean(),
   /** The names of the databases that the user may access. */
   databases: z.array(sqlName).max(100),
+  /** The user's share of its site's connections. */
+  maxConnections: z.int().min(1).optional(),
 });
 
 /** A database service that this node runs, or whose external server it manages. */

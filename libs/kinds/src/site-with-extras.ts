@@ -51,5 +51,5 @@ export function planSiteWithExtras(
 }
 
 /** The prefix avoids the names that the database server reserves, such as `mysql`. */
-const nameDatabase = (siteName: string): string =>
+export const nameDatabase = (siteName: string): string =>
   `db_${siteName}`.slice(0, DATABASE_NAME_MAX_LENGTH).replace(/[_-]+$/, '');

@@ -6,6 +6,13 @@ import { isServiceUser } from './service-users.js';
 /** A domain in ASCII form, or the reason why the text is not a domain. */
 export type DomainInput = { readonly domain: string } | { readonly refusal: string };
 
+/**
+ * DNS allows 253 characters. The rest is for the names that are derived from a domain, such as that of its DKIM key,
+ * and for the extensions of the files that are named after it.
+ */
+export const DOMAIN_MAX_LENGTH = 220;
+export const DOMAIN_TOO_LONG = `must not be longer than ${DOMAIN_MAX_LENGTH} characters in its ASCII form`;
+
 const WWW = 'www.';
 const DOTS = /[。．｡]/g;
 

@@ -5,6 +5,7 @@ import { readManagerConfig } from '#libs/config';
 import { DEPTH_MAX, ERRORS_MAX, MEBIBYTE, VALUES_MAX } from '#libs/nest-kit';
 import { MOST_PARTS } from '#libs/smpp';
 import { ALIASES_MAX, EXPANSION_MAX_MIB, YAML_DEPTH_MAX } from '../../../apps/cli/src/apply/expansion.js';
+import { TOKENS_MAX } from '../../../apps/manager/src/access/tokens/tokens.service.js';
 import { MOST_VALUES } from '../../../apps/manager/src/fleet/statistics/step.js';
 import {
   BODY_LIMIT_BYTES,
@@ -12,7 +13,7 @@ import {
   LARGE_BODY_ROUTES,
 } from '../../../apps/manager/src/platform/http/bodies/body-limits.js';
 import { FIELDS_MAX } from '../../../apps/manager/src/platform/http/problems/size-check.js';
-import { strangersLimit } from '../../../apps/manager/src/platform/http/rate-limit.js';
+import { ownerWritesLimit, strangersLimit } from '../../../apps/manager/src/platform/http/rate-limit.js';
 import { DEFAULT_MAX_ITEMS, DEFAULT_MAX_LENGTH } from '../../../apps/manager/src/platform/schemas/size-rules.js';
 import { BODY_LIMIT_BYTES as GATEWAY_BODY_LIMIT_BYTES } from '../../../apps/sms-gateway/src/http/http-app.js';
 import { MESSAGES_MAX } from '../../../apps/sms-gateway/src/intake/limits.js';
@@ -49,6 +50,8 @@ describe('docs/limits.md', () => {
     ['Errors listed in one answer', ERRORS_MAX],
     ['Requests per minute, for each token or session', requestsPerMinute],
     ['Requests per minute without credentials, for each address', strangersLimit(requestsPerMinute)],
+    ['Write requests per minute, for each site owner', ownerWritesLimit(requestsPerMinute)],
+    ['Tokens of a customer or viewer', TOKENS_MAX],
     ['Values in one series of statistics', MOST_VALUES],
     ['Levels of nesting in YAML', YAML_DEPTH_MAX],
     ['Aliases (*name)', ALIASES_MAX],

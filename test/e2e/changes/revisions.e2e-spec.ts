@@ -187,9 +187,10 @@ describe('revisions', () => {
     });
   });
 
-  it('are kept up to the configured number, always including the current one', async () => {
+  it('are kept up to the configured number once they are old, always including the current one', async () => {
     await database.rows('UPDATE change_control SET kept_revisions = 2');
     const id = await make('kept', 89);
+    await database.rows(`UPDATE configuration_revision SET created_at = created_at - interval '91 days'`);
     await admin.patch(`/virtual-services/${id}`, { spec: { scheduler: 'rr' } });
     const kept = await revisions();
     expect(kept).toHaveLength(2);

@@ -58,7 +58,7 @@ export class DnsZones extends SiteObjects<DnsZone> {
     const change = super.creation(actor, input, terms, id);
     const work: typeof change.work = async (tx) => {
       const changed = await change.work(tx);
-      await assertMayOwnZone(tx, actor, changed.object.spec.domain, await requireService(tx));
+      await assertMayOwnZone(tx, actor, changed.object.spec.domain);
       return changed;
     };
     return { ...change, work };
@@ -67,7 +67,8 @@ export class DnsZones extends SiteObjects<DnsZone> {
   override async addAgain(tx: EntityManager, actor: Actor, former: FormerObject): Promise<void> {
     const { domain } = former.spec as DnsZoneSpec;
     await assertDomainIsFree(tx, domain, await tx.findOneByOrFail(SiteEntity, { id: former.siteId }));
-    await assertMayOwnZone(tx, actor, domain, await requireService(tx));
+    await requireService(tx);
+    await assertMayOwnZone(tx, actor, domain);
     await super.addAgain(tx, actor, former);
   }
 

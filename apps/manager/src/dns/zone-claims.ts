@@ -2,15 +2,15 @@ import type { EntityManager } from 'typeorm';
 import { DNS_HEALTH } from '#libs/contracts';
 import { isInZone } from '#libs/dns';
 import { DomainError } from '#libs/errors';
+import { DOMAIN_MAX_LENGTH, DOMAIN_TOO_LONG } from '#libs/sites';
 import { type Actor, mayDo } from '../platform/actor/actor.js';
 import { objectName } from '../platform/actor/granted-object.js';
 import { rowsOf } from '../platform/database/rows-of.js';
 import { invalidInput } from '../platform/http/problems/validation.pipe.js';
-import { readServiceDomains } from '../https/model/service-certificates.js';
+import { readClusterNames } from '../sites/core/cluster-names.js';
 import { ASK_AN_OPERATOR } from '../sites/core/granted-change.js';
 import { withParents } from '../sites/core/public-suffixes.js';
 import type { SiteEntity } from '../sites/model/site.entity.js';
-import type { DnsServiceSpec } from './dns-service.entity.js';
 
 const USE_PARENT = {
   hint: 'One zone holds a domain and all names below it. Add the records to the zone of the shorter domain.',
@@ -21,6 +21,7 @@ export async function assertDomainIsFree(tx: EntityManager, domain: string, site
   const refuse = (message: string): DomainError => invalidInput([{ pointer: '/spec/domain', message }]);
   if (!site.domains.includes(domain) || domain.startsWith('*'))
     throw refuse(`${domain} is not a domain of the site ${site.name}`);
+  if (domain.length > DOMAIN_MAX_LENGTH) throw refuse(DOMAIN_TOO_LONG);
   if (isInZone(DNS_HEALTH.name, domain)) throw refuse(`${domain} is reserved for health checks`);
   await assertNoOverlap(tx, domain, site);
   const parents = await rowsOf(tx, 'SELECT 1 FROM site_domain WHERE domain = ANY ($1) AND site_id <> $2 LIMIT 1', [
@@ -47,12 +48,7 @@ async function assertNoOverlap(tx: EntityManager, domain: string, site: SiteEnti
 }
 
 /** The owner of a zone decides where all names below it lead, so a grant is not enough if others use such a name. */
-export async function assertMayOwnZone(
-  tx: EntityManager,
-  actor: Actor,
-  domain: string,
-  service: DnsServiceSpec,
-): Promise<void> {
+export async function assertMayOwnZone(tx: EntityManager, actor: Actor, domain: string): Promise<void> {
   if (actor.scopes.has('sites:write')) return;
   const refuse = (reason: string): DomainError =>
     new DomainError('forbidden', `Only an operator can add the zone ${domain}, because ${reason}.`, ASK_AN_OPERATOR);
@@ -63,7 +59,6 @@ export async function assertMayOwnZone(
   );
   if (related.some(({ siteId }) => !mayDo(actor, 'sites:write', objectName('site', siteId))))
     throw refuse('another site uses a domain below it');
-  const ofServices = (await readServiceDomains(tx)).flatMap(({ domains }) => domains);
-  if ([...service.nameServers, ...ofServices].some((name) => isInZone(name, domain)))
+  if ((await readClusterNames(tx)).some((name) => isInZone(name, domain)))
     throw refuse('the cluster itself uses a name in it');
 }

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { APP_GUARD } from '@nestjs/core';
 import { TypeOrmModule } from '@nestjs/typeorm';
 import { ChangesModule } from '../changes/changes.module.js';
 import { ConfigurationKinds } from '../changes/kinds/configuration-kinds.js';
@@ -47,6 +48,7 @@ import { SiteEntity } from './model/site.entity.js';
 import { LimitWatch } from './php/limit-watch.js';
 import { PhpVersionWatch } from './php/version-watch.js';
 import { readServedRequestRules } from './requests/request-rules.js';
+import { SuspensionGuard } from './objects/suspension.guard.js';
 import { PoolGate } from './rolling/pool-gate.js';
 import { RollWatch } from './rolling/roll-watch.js';
 import { RollingNodes } from './rolling/rolling-nodes.js';
@@ -83,6 +85,7 @@ import { RollingNodes } from './rolling/rolling-nodes.js';
     StoresModule,
   ],
   providers: [
+    { provide: APP_GUARD, useClass: SuspensionGuard },
     AddressPairs,
     HtaccessChecks,
     SiteLogs,

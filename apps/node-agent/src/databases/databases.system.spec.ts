@@ -119,6 +119,25 @@ describe('a database service on one node', { timeout: 120_000 }, () => {
     expect(await readOrders()).toEqual([{ item: 'tea' }]);
   });
 
+  it('limits the connections of a user to its share, and ends them only if they exceed a new share', async () => {
+    const withShare = (maxConnections: number) => apply({ users: [{ ...anna, maxConnections }, bert] });
+    const access = { user: 'anna', password: PASSWORD, host: '127.0.0.1', port: base.port };
+    await withSql(access, (first) =>
+      withSql(access, async () => {
+        await withShare(2);
+        await expect(readOrders()).rejects.toThrow(/max_user_connections/);
+        expect([await first('SELECT 1 AS a'), await node.asUser('bert', 'SELECT 1 AS a')]).toEqual([
+          [{ a: '1' }],
+          [{ a: '1' }],
+        ]);
+        await withShare(1);
+        await expect(first('SELECT 1')).rejects.toThrow(/closed|lost|killed/i);
+      }),
+    );
+    await apply();
+    expect(await node.asUser('anna', 'SELECT @@max_user_connections AS most')).toEqual([{ most: '100' }]);
+  });
+
   it('stops the growth of a database over its quota, until its owner has made it smaller', async () => {
     const limited = { ...newDatabase('big-one', shop.siteId), quotaBytes: 2 ** 20 };
     const change = { databases: [shop, blog, limited], users: [anna, bert, newUser('carl', limited)] };

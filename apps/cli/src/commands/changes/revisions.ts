@@ -33,7 +33,7 @@ const FIELD_COLUMNS: readonly Column<ComparedField>[] = [
   { heading: 'AFTER', cell: ({ after }) => after },
 ];
 
-/** Adds `revisions list | show | compare | restore | undo | confirm`. */
+/** Adds `revisions list | show | compare | restore | undo | confirm | settings`. */
 export function addRevisions(program: Command, sessionOf: SessionOf): void {
   const noun = program
     .command('revisions')
@@ -97,6 +97,35 @@ export function addRevisions(program: Command, sessionOf: SessionOf): void {
       const session = sessionOf(command);
       const params = { path: { number }, header: idempotent() };
       session.printer.object(unwrap(await session.api.POST('/api/v1/revisions/{number}/confirm', { params })).body);
+    });
+
+  addSettings(noun, sessionOf);
+}
+
+interface SettingsOptions {
+  readonly keep?: number;
+  readonly keepDays?: number;
+  readonly ownerChangesPerDay?: number;
+}
+
+function addSettings(noun: Command, sessionOf: SessionOf): void {
+  noun
+    .command('settings')
+    .description('show or change how long revisions are kept, and how many a site owner may create')
+    .option('--keep <count>', 'keep at least this many revisions', wholeNumber)
+    .option('--keep-days <days>', 'keep all revisions of this many days', wholeNumber)
+    .option('--owner-changes-per-day <count>', 'changes that each site owner may make in 24 hours', wholeNumber)
+    .action(async ({ keep, keepDays, ownerChangesPerDay }: SettingsOptions, command: Command) => {
+      const session = sessionOf(command);
+      const given = Object.entries({ keptRevisions: keep, keptDays: keepDays, ownerChangesPerDay });
+      const spec = Object.fromEntries(given.filter(([, value]) => value !== undefined));
+      const present = unwrap(await session.api.GET('/api/v1/change-control'));
+      const params = { header: { 'If-Match': present.etag } };
+      const { body } =
+        Object.keys(spec).length === 0
+          ? present
+          : unwrap(await session.api.PATCH('/api/v1/change-control', { params, body: { spec } }));
+      session.printer.object(body, body.spec);
     });
 }
 

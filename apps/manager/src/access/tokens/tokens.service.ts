@@ -11,12 +11,16 @@ import { type ListRules, type Page, paginate } from '../../platform/http/lists/p
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { OperationSubject } from '../../records/operations/operation.js';
 import type { Actor } from '../../platform/actor/actor.js';
+import { isUnprivileged } from '../../platform/actor/customers.js';
 import { type Scope, SCOPES } from '../../platform/actor/scopes.js';
 import { ApiTokenEntity } from '../authentication/api-token.entity.js';
+import { UserEntity } from '../authentication/user.entity.js';
 import { bearerHash, newBearer } from '../../platform/secrets/bearer.js';
 import type { CreateToken, TokensQuery } from './token.dto.js';
 
 const LONGEST_LIFE_MS = 366 * 86_400_000;
+/** For customers and viewers. */
+export const TOKENS_MAX = 50;
 
 const RULES: ListRules<ApiTokenEntity> = {
   entity: ApiTokenEntity,
@@ -79,6 +83,7 @@ export class TokensService {
       action: 'token.create',
       title: `Create the token ${input.name}`,
       work: async (tx) => {
+        if (isUnprivileged(actor)) await assertBelowMaximum(tx, actor.userId);
         if (await tx.existsBy(ApiTokenEntity, { userId: actor.userId, name: input.name })) throw nameTaken(input.name);
         const object = await tx.save(
           tx.create(ApiTokenEntity, {
@@ -156,6 +161,15 @@ export class TokensService {
       },
     );
   }
+}
+
+async function assertBelowMaximum(tx: EntityManager, userId: string): Promise<void> {
+  // Simultaneous requests would otherwise all count the same tokens.
+  await tx.findOne(UserEntity, { where: { id: userId }, lock: { mode: 'for_no_key_update' } });
+  if ((await tx.countBy(ApiTokenEntity, { userId })) < TOKENS_MAX) return;
+  throw new DomainError('conflict', `You already have ${TOKENS_MAX} tokens, which is the limit.`, {
+    hint: 'Revoke tokens that have expired or that you no longer need.',
+  });
 }
 
 function assertLifetime(expiresAt: Date, now: Date): void {

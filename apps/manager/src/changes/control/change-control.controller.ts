@@ -61,5 +61,12 @@ export class ChangeControlController {
 
 function toView(settings: ChangeControlSettings): ChangeControlView {
   const { id, revision, createdAt, updatedAt, keptRevisions, maxServices, maxServers, maxServerPercent } = settings;
-  return { id, revision, createdAt, updatedAt, spec: { keptRevisions, maxServices, maxServers, maxServerPercent } };
+  const { keptDays, ownerChangesPerDay } = settings;
+  return {
+    id,
+    revision,
+    createdAt,
+    updatedAt,
+    spec: { keptRevisions, keptDays, ownerChangesPerDay, maxServices, maxServers, maxServerPercent },
+  };
 }

@@ -15,6 +15,22 @@ export class ChangeControlSpecPatch {
   @Max(100_000)
   keptRevisions?: number;
 
+  /** Revisions of this many days are kept, even if they are more than `keptRevisions`. */
+  @ApiPropertyOptional({ type: 'integer', minimum: 1, maximum: 3650 })
+  @Optional()
+  @IsInt()
+  @Min(1)
+  @Max(3650)
+  keptDays?: number;
+
+  /** How many revisions a customer, or a viewer with a grant on a site, may create in 24 hours. */
+  @ApiPropertyOptional({ type: 'integer', minimum: 1, maximum: COUNT_MAX })
+  @Optional()
+  @IsInt()
+  @Min(1)
+  @Max(COUNT_MAX)
+  ownerChangesPerDay?: number;
+
   /** The most services that one change may modify or remove without `confirmBlastRadius`. */
   @ApiPropertyOptional({ type: 'integer', minimum: 0, maximum: COUNT_MAX })
   @Optional()
@@ -53,6 +69,12 @@ export class PatchChangeControl {
 export class ChangeControlSpecView {
   @ApiProperty({ type: 'integer', example: 500 })
   keptRevisions!: number;
+
+  @ApiProperty({ type: 'integer', example: 90 })
+  keptDays!: number;
+
+  @ApiProperty({ type: 'integer', example: 1000 })
+  ownerChangesPerDay!: number;
 
   @ApiProperty({ type: 'integer', example: 10 })
   maxServices!: number;

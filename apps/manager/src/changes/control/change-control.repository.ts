@@ -13,11 +13,17 @@ export interface ChangeControlSettings extends BlastRadius {
   readonly updatedAt: Date;
   /** The number of revisions to keep. The current revision is always kept. */
   readonly keptRevisions: number;
+  /** Younger revisions are kept, however many there are. */
+  readonly keptDays: number;
+  readonly ownerChangesPerDay: number;
 }
 
-export type ChangeControlPatch = Partial<BlastRadius & Pick<ChangeControlSettings, 'keptRevisions'>>;
+export type ChangeControlPatch = Partial<
+  BlastRadius & Pick<ChangeControlSettings, 'keptRevisions' | 'keptDays' | 'ownerChangesPerDay'>
+>;
 
 const COLUMNS = `id, revision, created_at AS "createdAt", updated_at AS "updatedAt", kept_revisions AS "keptRevisions",
+  kept_days AS "keptDays", owner_changes_per_day AS "ownerChangesPerDay",
   max_services AS "maxServices", max_servers AS "maxServers", max_server_percent AS "maxServerPercent"`;
 
 @Injectable()
@@ -36,8 +42,16 @@ export class ChangeControlRepository {
     await tx.query(
       `UPDATE change_control SET kept_revisions = coalesce($1, kept_revisions), max_services = coalesce($2, max_services),
          max_servers = coalesce($3, max_servers), max_server_percent = coalesce($4, max_server_percent),
+         kept_days = coalesce($5, kept_days), owner_changes_per_day = coalesce($6, owner_changes_per_day),
          revision = revision + 1, updated_at = now()`,
-      [keptRevisions, maxServices, maxServers, maxServerPercent],
+      [
+        keptRevisions,
+        maxServices,
+        maxServers,
+        maxServerPercent,
+        patch.keptDays ?? null,
+        patch.ownerChangesPerDay ?? null,
+      ],
     );
     return this.get(tx);
   }

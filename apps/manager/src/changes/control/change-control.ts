@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
+import { isSiteOwner } from '../../platform/actor/customers.js';
 import { ConfigurationHistory } from '../model/configuration-history.js';
 import type { ObjectPair } from '../model/revision.js';
 import { RevisionRepository, type WaitingRevision } from '../model/revision.repository.js';
@@ -9,6 +10,7 @@ import type { Impact } from '../impact.js';
 import { assertWithin } from './blast-radius.js';
 import { ChangeControlRepository } from './change-control.repository.js';
 import { HealthBefore } from './health-before.js';
+import { findOwnersExcess } from './owner-allowance.js';
 import { disturbs, onlyTakesOut } from './unconfirmed-lock.js';
 
 /** Decides whether a load-balancing change may be made now, and starts its confirmation timer. */
@@ -31,6 +33,7 @@ export class ChangeControl {
     // The cluster has only one waiting revision, so a customer could keep the operators from using it.
     if (terms.actor.role === 'customer' && terms.confirmWithinSeconds !== undefined)
       throw new DomainError('forbidden', 'A customer cannot make a change that waits for confirmation.');
+    if (isSiteOwner(terms.actor)) await this.assertWithinAllowance(tx, terms.actor.userId, operationId);
     if (terms.confirmBlastRadius === undefined) return;
     const waiting = await this.revisions.unconfirmed(tx);
     if (waiting !== null && waiting.operationId !== operationId)
@@ -39,6 +42,12 @@ export class ChangeControl {
     const losing = impact.servers.filter(({ losesTraffic }) => losesTraffic).length;
     const enabled = (await this.settings.enabledServers(tx)) + losing;
     assertWithin(await this.settings.get(tx), impact, enabled);
+  }
+
+  /** What creates no revision, such as a backup or the run of a cron job, is never refused. */
+  private async assertWithinAllowance(tx: EntityManager, userId: string, operationId: string | null): Promise<void> {
+    const excess = await findOwnersExcess(tx, userId, operationId, (await this.settings.get(tx)).ownerChangesPerDay);
+    if (excess !== null && (await this.changedBy(tx, operationId)).length > 0) throw excess;
   }
 
   private async assertUndisturbed(

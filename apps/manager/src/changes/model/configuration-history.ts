@@ -69,6 +69,12 @@ export class ConfigurationHistory {
        SELECT type, id, $1, name, object_revision, body FROM (${this.tables.presentRows(() => idIn('$3'))}) p WHERE ${named}`,
       [number, ...keys],
     );
+    await tx.query(
+      `UPDATE configuration_revision SET stored_bytes =
+         (SELECT coalesce(sum(pg_column_size(body)), 0) FROM configuration_object WHERE from_revision = $1)
+       WHERE number = $1`,
+      [number],
+    );
   }
 
   /**

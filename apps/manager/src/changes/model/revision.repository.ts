@@ -130,12 +130,15 @@ export class RevisionRepository {
   }
 
   /**
-   * Deletes revisions beyond the retention limit. The predecessor of an unconfirmed revision is kept for the rollback.
+   * Deletes the revisions that are beyond both the number and the age that are kept. The one that was current at that
+   * age stays for the backups of that time, and the predecessor of an unconfirmed revision for the rollback.
    */
   async prune(tx: EntityManager): Promise<void> {
     await tx.query(
       `DELETE FROM configuration_revision WHERE number <= least(
          (SELECT max(number) FROM configuration_revision) - (SELECT kept_revisions FROM change_control),
+         (SELECT min(number) - 2 FROM configuration_revision
+          WHERE created_at > now() - make_interval(days => (SELECT kept_days FROM change_control))),
          (SELECT min(number) - 2 FROM configuration_revision WHERE state = 'unconfirmed'))`,
     );
   }

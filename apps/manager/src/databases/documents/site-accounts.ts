@@ -1,9 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import type { HostedDatabase, HostedDatabaseUser } from '#libs/contracts';
+import { DEFAULT_USER_CONNECTIONS, type HostedDatabase, type HostedDatabaseUser } from '#libs/contracts';
 import { groupBy } from '../../platform/common/group-by.js';
 import type { DocumentSite } from '../../sites/documents/hosting-sections.js';
 import { SiteSnapshots } from '../../sites/documents/site-snapshots.js';
+import { ALL_DEFAULT_LIMITS } from '../../sites/model/site-totals.js';
 import { type DatabaseSpec, type DatabaseUserSpec, type HeldClaim, quotaBytesOf, readClaims } from '../model/claims.js';
 
 interface Accounts {
@@ -49,18 +50,29 @@ export class SiteAccounts {
     const users = groupBy(await readClaims(tx, 'database-user', ids), ({ siteId }) => siteId);
     for (const site of sites) {
       const byService = groupBy(databases.get(site.id) ?? [], ({ serviceId }) => serviceId ?? '');
-      const accounts = [...byService].map(([serviceId, own]) => listAccounts(serviceId, own, users.get(site.id) ?? []));
+      const accounts = [...byService].map(([serviceId, own]) =>
+        listAccounts(site, serviceId, own, users.get(site.id) ?? []),
+      );
       this.bySite.set(site, accounts);
     }
   }
 }
 
+/** MariaDB limits only accounts, so the users get fixed shares. Adding a second user takes nothing from the first. */
+function shareConnections({ limits }: DocumentSite, userCount: number): number {
+  const total = limits.databaseConnections ?? ALL_DEFAULT_LIMITS.databaseConnections;
+  return Math.max(1, Math.floor(total / Math.max(2, userCount)));
+}
+
 /** Lists what one site has on one service. The users of a site that is not active cannot log in. */
 function listAccounts(
+  site: DocumentSite,
   serviceId: string,
   databaseClaims: readonly HeldClaim<DatabaseSpec>[],
   userClaims: readonly HeldClaim<DatabaseUserSpec>[],
 ): Accounts {
+  const maxConnections = shareConnections(site, userClaims.filter(({ spec }) => spec !== null).length);
+  const share = maxConnections === DEFAULT_USER_CONNECTIONS ? {} : { maxConnections };
   return {
     serviceId,
     databases: databaseClaims.flatMap(({ id, siteId, name, spec }) =>
@@ -69,7 +81,7 @@ function listAccounts(
     users: userClaims.flatMap(({ id, siteId, name, siteState, spec }) => {
       if (spec === null) return [];
       const granted = databaseClaims.filter(({ objectId }) => spec.databases.includes(objectId ?? ''));
-      const limits = { isLocked: siteState !== 'active', isReadOnly: spec.access === 'read-only' };
+      const limits = { isLocked: siteState !== 'active', isReadOnly: spec.access === 'read-only', ...share };
       return { id, siteId, name, passwordHash: spec.password, ...limits, databases: granted.map((one) => one.name) };
     }),
   };

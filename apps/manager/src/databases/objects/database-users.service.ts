@@ -4,7 +4,7 @@ import { PASSWORD_HASH } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { hashDatabasePassword } from '#libs/pki';
 import type { Change, ChangeTerms } from '../../changes/change.js';
-import type { ObjectPatch } from '../../changes/kinds/kind-bodies.js';
+import type { NewObject, ObjectPatch } from '../../changes/kinds/kind-bodies.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import type { OwningSite } from '../../sites/objects/owning-site.js';
 import type { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
@@ -15,6 +15,7 @@ import type { Precondition } from '../../platform/http/headers/etag.js';
 import { claimName, type DatabaseUserSpec, readClaims } from '../model/claims.js';
 import { ServiceConditions } from '../status/service-conditions.js';
 import { databaseUserApi, type DatabaseUserStatusView } from './database.dto.js';
+import { assertMayClaimName } from './owner-rules.js';
 
 interface DatabaseUser extends SiteObjectEntity {
   spec: DatabaseUserSpec;
@@ -41,11 +42,27 @@ export class DatabaseUsers extends SiteObjects<DatabaseUser> {
     precondition: Precondition,
     terms: ChangeTerms,
   ): Change<DatabaseUser> {
-    return super.modification(actor, id, { ...input, spec: input.spec ?? {} }, precondition, terms);
+    const change = super.modification(actor, id, { ...input, spec: input.spec ?? {} }, precondition, terms);
+    const work: typeof change.work = async (tx) => {
+      const { name, siteId } = await this.lock(tx, actor, id, precondition);
+      await assertMayClaimName(tx, actor, { kind: 'database-user', name: input.name ?? name, siteId });
+      return change.work(tx);
+    };
+    return { ...change, work };
   }
 
   override hint({ spec }: DatabaseUser): string | null {
     return spec.databases.length === 0 ? 'This user cannot access any database yet.' : null;
+  }
+
+  protected override async limitOwnersInput(
+    tx: EntityManager,
+    actor: Actor,
+    input: NewObject,
+    siteId: string,
+  ): Promise<NewObject> {
+    await assertMayClaimName(tx, actor, { kind: 'database-user', name: input.name, siteId });
+    return input;
   }
 
   protected override hashSecret(_field: string, password: string): Promise<string> {

@@ -7,7 +7,6 @@ import type { NewObject, ObjectPatch } from '../../changes/kinds/kind-bodies.js'
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import type { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
 import { SiteObjects } from '../../sites/objects/site-objects.js';
-import { ASK_AN_OPERATOR } from '../../sites/core/granted-change.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { namesIn } from '../../platform/common/names-in.js';
 import { newId } from '../../platform/common/new-id.js';
@@ -17,12 +16,13 @@ import { claimName, type DatabaseSpec, type HeldClaim, quotaBytesOf, readClaims 
 import { readDatabaseServices } from '../model/database-service.entity.js';
 import { type ServiceCondition, ServiceConditions } from '../status/service-conditions.js';
 import { databaseApi, type DatabaseStatusView } from './database.dto.js';
+import { assertMayClaimName, chooseOwnersQuota, refuseQuotaChange } from './owner-rules.js';
 
 export interface Database extends SiteObjectEntity {
   spec: DatabaseSpec;
 }
 
-const { maxPerSite, fields } = kindOf('database');
+const { maxPerSite } = kindOf('database');
 
 /** Manages the databases of sites. */
 @Injectable()
@@ -44,7 +44,9 @@ export class Databases extends SiteObjects<Database> {
     const change = super.modification(actor, id, input, precondition, terms);
     const work: typeof change.work = async (tx) => {
       const { name, spec } = await this.lock(tx, actor, id, precondition);
-      assertMaySetQuota(actor, input, spec.quotaMegabytes);
+      const { quotaMegabytes = spec.quotaMegabytes }: Partial<DatabaseSpec> = input.spec ?? {};
+      // The disk of a database service is shared by all its sites.
+      if (quotaMegabytes !== spec.quotaMegabytes && !actor.scopes.has('sites:write')) throw refuseQuotaChange();
       if ((input.name ?? name) === name) return change.work(tx);
       const hint = 'Add a database with the new name, and import a dump of this one.';
       throw invalidInput([{ pointer: '/name', message: 'cannot be changed', hint }]);
@@ -52,9 +54,17 @@ export class Databases extends SiteObjects<Database> {
     return { ...change, work };
   }
 
-  protected override newRow(tx: EntityManager, actor: Actor, input: NewObject): Promise<Database> {
-    assertMaySetQuota(actor, input, fields.quotaMegabytes.default);
-    return super.newRow(tx, actor, input);
+  protected override async limitOwnersInput(
+    tx: EntityManager,
+    actor: Actor,
+    input: NewObject,
+    siteId: string,
+  ): Promise<NewObject> {
+    const claim = { kind: 'database', name: input.name, siteId } as const;
+    await assertMayClaimName(tx, actor, claim);
+    const written: Partial<DatabaseSpec> = input.spec;
+    const quotaMegabytes = await chooseOwnersQuota(tx, claim, written.quotaMegabytes);
+    return { ...input, spec: { ...written, quotaMegabytes } };
   }
 
   protected override async completeSpec(
@@ -99,13 +109,6 @@ export class Databases extends SiteObjects<Database> {
         services.get(spec.service),
       );
   }
-}
-
-/** The disk of a database service is shared by all its sites. */
-function assertMaySetQuota(actor: Actor, { spec }: ObjectPatch, otherwise: number): void {
-  const { quotaMegabytes = otherwise }: Partial<DatabaseSpec> = spec ?? {};
-  if (quotaMegabytes === otherwise || actor.scopes.has('sites:write')) return;
-  throw new DomainError('forbidden', 'Only an operator can change the quota of a database.', ASK_AN_OPERATOR);
 }
 
 /** `pointer` is the field in which the user must name a service if there are several. */

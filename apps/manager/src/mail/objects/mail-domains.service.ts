@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
 import { createDkimKey, domainOf } from '#libs/mail';
+import { DOMAIN_MAX_LENGTH, DOMAIN_TOO_LONG } from '#libs/sites';
 import type { NewObject } from '../../changes/kinds/kind-bodies.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import { readMailService } from '../model/mail-service.entity.js';
@@ -49,6 +50,7 @@ export class MailDomains extends NamedByAddress<MailDomain> {
 
   protected override async assertMayHaveDomain(tx: EntityManager, siteId: string, domain: string): Promise<void> {
     if ((await readMailService(tx)) === undefined) throw noMailService();
+    if (domain.length > DOMAIN_MAX_LENGTH) throw invalidInput([{ pointer: '/name', message: DOMAIN_TOO_LONG }]);
     const related = await rowsOf<{ domain: string; siteId: string }>(
       tx,
       `SELECT domain, site_id AS "siteId" FROM site_domain WHERE ltrim(domain, '*.') = ANY ($1)`,

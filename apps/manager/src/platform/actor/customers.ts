@@ -12,6 +12,14 @@ export function selectReadableSites(actor: Actor, ids: readonly string[] | null)
     .filter((id) => ids?.includes(id) ?? true);
 }
 
+/** Whether the user's role lets them change nothing of the cluster. Their limits count for all their tokens together. */
+export const isUnprivileged = ({ role }: Actor): boolean => role === 'customer' || role === 'viewer';
+
+/** Whether the user is a customer, or changes sites only through a grant. */
+export const isSiteOwner = (actor: Actor): boolean =>
+  actor.role === 'customer' ||
+  (isUnprivileged(actor) && [...actor.grants.values()].some((scopes) => scopes.has('sites:write')));
+
 /** A customer may follow only the operations that they have started. */
 export function assertMayFollow(
   actor: Actor,

@@ -1,11 +1,14 @@
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { DomainError } from '#libs/errors';
+import { isSiteOwner, isUnprivileged } from '../actor/customers.js';
 import { isApiCall } from './api-call.js';
 import { remoteAddressOf } from './remote-address.js';
 
 const WINDOW_MS = 60_000;
 const KEYS_MAX = 10_000;
 const STRANGERS_SHARE = 100;
+const OWNER_WRITES_SHARE = 20;
+const READ_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
 
 export interface Allowance {
   readonly isAllowed: boolean;
@@ -43,8 +46,12 @@ export class RequestWindows {
   }
 }
 
-/** Requests are counted per token or session, and per address if unauthenticated. */
+/**
+ * Requests are counted per address if unauthenticated, and per user for those who could multiply their limit with
+ * tokens. Operators and admins are counted per token or session, so that a runaway script does not lock them out.
+ */
 function keyOf(request: FastifyRequest): string {
+  if (request.actor !== undefined && isUnprivileged(request.actor)) return request.actor.userId;
   return request.actor?.tokenId ?? request.actor?.sessionId ?? `address ${remoteAddressOf(request)}`;
 }
 
@@ -53,13 +60,20 @@ export function limitRate(fastify: FastifyInstance, requestsPerMinute: number, n
   const windows = new RequestWindows(requestsPerMinute);
   // Unauthenticated callers get a lower limit: they mostly log in, and checking a password is expensive.
   const strangers = new RequestWindows(strangersLimit(requestsPerMinute));
+  // Even a refused write or a dry run costs an audit entry or holds a lock that all sites share.
+  const ownerWrites = new RequestWindows(ownerWritesLimit(requestsPerMinute));
   fastify.addHook('onRequest', (request, reply, done) => {
     if (!isApiCall(request)) {
       done();
       return;
     }
     const allowance = (request.actor === undefined ? strangers : windows).countRequest(keyOf(request), now());
-    done(refusalOf(reply, allowance, 'requests') ?? undefined);
+    const { actor, method } = request;
+    const refusal =
+      allowance.isAllowed && actor !== undefined && isSiteOwner(actor) && !READ_METHODS.has(method)
+        ? refusalOf(reply, ownerWrites.countRequest(actor.userId, now()), 'write requests')
+        : refusalOf(reply, allowance, 'requests');
+    done(refusal ?? undefined);
   });
 }
 
@@ -77,6 +91,9 @@ export function refusalOf(reply: FastifyReply, allowance: Allowance, counted: st
     retryAfterSeconds: resetSeconds,
   });
 }
+
+export const ownerWritesLimit = (requestsPerMinute: number): number =>
+  Math.max(1, Math.floor(requestsPerMinute / OWNER_WRITES_SHARE));
 
 /** Unauthenticated callers get one hundredth of the normal limit. */
 export const strangersLimit = (requestsPerMinute: number): number =>

@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { DEFAULT_SITE_LIMITS } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { Actor } from '../../platform/actor/actor.js';
 import { mergePhpSpec, type PhpColumns } from '../php/php-spec.js';
@@ -21,6 +22,7 @@ export function assertNoSharedSettings(
   if (actor.scopes.has('sites:write')) return;
   if (!isDeepStrictEqual(mergePhpSpec(site, spec).limits, site.limits))
     throw new DomainError('forbidden', `Only an operator can change the limits of ${site.name}.`, ASK_AN_OPERATOR);
+  assertWithinMemory(site, spec);
   const field = (Object.keys(SHARED) as Shared[]).find((name) => spec[name] !== undefined && spec[name] !== site[name]);
   if (field === undefined) return;
   throw new DomainError(
@@ -28,6 +30,18 @@ export function assertNoSharedSettings(
     `Only an operator can change the ${SHARED[field]} of ${site.name}.`,
     ASK_AN_OPERATOR,
   );
+}
+
+/** A node without cgroups would not stop such a setting. One that is above the limit already may stay or be lowered. */
+function assertWithinMemory({ phpSettings, limits }: PhpColumns, spec: SiteSpecPatch): void {
+  const limit = limits.memoryMegabytes ?? DEFAULT_SITE_LIMITS.memoryMegabytes;
+  for (const name of ['memoryLimitMegabytes', 'opcacheMegabytes'] as const) {
+    if ((spec.phpSettings?.[name] ?? 0) <= Math.max(limit, phpSettings[name] ?? 0)) continue;
+    throw new DomainError('forbidden', `Only an operator can give PHP more than the site's memory of ${limit} MiB.`, {
+      ...ASK_AN_OPERATOR,
+      faults: [{ pointer: `/spec/phpSettings/${name}`, message: `must not be greater than ${limit}` }],
+    });
+  }
 }
 
 /** Stores are the provider's business, and a customer cannot see them. */
@@ -42,11 +56,23 @@ export const isStoppedByOperator = ({ state, stoppedByGrant }: Pick<SiteEntity, 
  * Keeps a user who only has a grant on the site from undoing or bypassing an operator's suspension. `action` is
  * inserted into the error message after the words "only an operator can".
  */
-export function assertNotStoppedByOperator(actor: Actor, site: SiteEntity, action: string): void {
+export function assertNotStoppedByOperator(
+  actor: Actor,
+  site: Pick<SiteEntity, 'name' | 'state' | 'stoppedByGrant'>,
+  action: string,
+): void {
   if (actor.scopes.has('sites:write') || !isStoppedByOperator(site)) return;
   const stopped = site.state === 'archived' ? 'deleted' : 'suspended';
   const message = `An operator ${stopped} ${site.name}, so only an operator can ${action}.`;
   throw new DomainError('forbidden', message, ASK_AN_OPERATOR);
+}
+
+/** The owner of a site that an operator has suspended may change only its description and tags. */
+export function assertOnlyLabelsChanged(actor: Actor, before: SiteEntity, after: SiteEntity): void {
+  const settingsOf = (site: SiteEntity): unknown[] =>
+    Object.entries(site).filter(([name]) => name !== 'description' && name !== 'tags');
+  if (!isDeepStrictEqual(settingsOf(before), settingsOf(after)))
+    assertNotStoppedByOperator(actor, before, 'change its settings');
 }
 
 const ACTIONS: Readonly<Record<SiteState, string>> = {

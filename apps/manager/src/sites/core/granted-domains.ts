@@ -1,14 +1,15 @@
 import { DomainError } from '#libs/errors';
-import { shownDomain } from '#libs/sites';
+import { servedNames, shownDomain } from '#libs/sites';
 import type { EntityManager } from 'typeorm';
 import { type Actor, mayDo } from '../../platform/actor/actor.js';
 import { objectName } from '../../platform/actor/granted-object.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
+import { readClusterNames } from './cluster-names.js';
 import { ASK_AN_OPERATOR, isStoppedByOperator } from './granted-change.js';
 import { publicSuffixes, withParents } from './public-suffixes.js';
 import type { SiteEntity } from '../model/site.entity.js';
 
-/** A domain of some site, without `*.`. */
+/** A domain of some site, without `*.`, or a host name of the cluster. */
 interface Claim {
   readonly name: string;
   /** The site's id and the domain as it is stored. */
@@ -16,6 +17,7 @@ interface Claim {
   /** True if the actor may manage the site that has this domain. */
   readonly isOwn: boolean;
   readonly isArchived: boolean;
+  readonly isOfCluster: boolean;
 }
 
 const withoutWildcard = (domain: string): string => domain.replace(/^\*\./, '');
@@ -28,7 +30,7 @@ export async function assertMayAddDomains(tx: EntityManager, actor: Actor, added
   for (const domain of added) {
     const name = withoutWildcard(domain);
     if (publicSuffixes().isShared(name)) throw refusal('add', domain, `${shownDomain(name)} is a public suffix`);
-    const rival = findRival(name, claims);
+    const rival = claims.find((claim) => claim.isOfCluster && serves(domain, claim.name)) ?? findRival(name, claims);
     if (rival !== undefined) throw refusal('add', domain, describeRival(actor, rival));
   }
 }
@@ -66,6 +68,10 @@ export async function assertMayRestoreDomains(
   }
 }
 
+/** Whether a site with this domain would get the requests for a name. */
+const serves = (domain: string, name: string): boolean =>
+  domain.startsWith('*.') ? name.endsWith(domain.slice(1)) : servedNames([domain]).includes(name);
+
 function isAround({ name }: Claim, domain: string): boolean {
   const own = withoutWildcard(domain);
   return isAtOrBelow(own, name) || isAtOrBelow(name, own);
@@ -84,7 +90,12 @@ function findRival(name: string, claims: readonly Claim[]): Claim | undefined {
   const registered = publicSuffixes().registeredDomain(name);
   const related = claims.filter((claim) => isAtOrBelow(claim.name, registered));
   const nearest = withParents(name).find((parent) => related.some((claim) => claim.name === parent));
-  return related.find((claim) => !claim.isOwn && (nearest === undefined || claim.name === nearest));
+  // An operator who gives a site the very name of a node or name server has also given it the names below.
+  const isGiven = related.some((claim) => claim.isOwn && claim.name === nearest);
+  const rivals = related.filter(
+    (claim) => !claim.isOwn && !(isGiven && claim.isOfCluster) && (nearest === undefined || claim.name === nearest),
+  );
+  return rivals.find(({ isOfCluster }) => isOfCluster) ?? rivals[0];
 }
 
 /**
@@ -100,16 +111,25 @@ async function readClaims(tx: EntityManager, actor: Actor, domains: readonly str
      ORDER BY domain`,
     [registered],
   );
-  return rows.map((site) => ({
+  const ofSites = rows.map((site) => ({
     name: withoutWildcard(site.domain),
     key: `${site.id} ${site.domain}`,
     isOwn: mayDo(actor, 'sites:write', objectName('site', site.id)) && !isStoppedByOperator(site),
     isArchived: site.state === 'archived',
+    isOfCluster: false,
   }));
+  const ofCluster = (await readClusterNames(tx)).map((name) => ({
+    name,
+    key: `cluster ${name}`,
+    isOwn: false,
+    isArchived: false,
+    isOfCluster: true,
+  }));
+  return [...ofSites, ...ofCluster];
 }
 
-const describeRival = ({ role }: Actor, { name }: Claim): string =>
-  `another site uses ${role === 'customer' ? 'a related domain' : shownDomain(name)}`;
+const describeRival = ({ role }: Actor, { name, isOfCluster }: Claim): string =>
+  `${isOfCluster ? 'the cluster itself' : 'another site'} uses ${role === 'customer' ? 'a related domain' : shownDomain(name)}`;
 
 const refusal = (verb: string, domain: string, reason: string): DomainError =>
   new DomainError(

@@ -1,7 +1,15 @@
 import { Injectable } from '@nestjs/common';
 import { canonicalAddress, SITE_UIDS } from '#libs/domain';
 import { DomainError, type FieldFault } from '#libs/errors';
-import { isReservedUser, readDomain, servedNames, shownDomain, userNameFor } from '#libs/sites';
+import {
+  DOMAIN_MAX_LENGTH,
+  DOMAIN_TOO_LONG,
+  isReservedUser,
+  readDomain,
+  servedNames,
+  shownDomain,
+  userNameFor,
+} from '#libs/sites';
 import type { EntityManager } from 'typeorm';
 import { readAddresses, readServiceAddresses } from '../../load-balancing/addresses/read-addresses.js';
 import { newId } from '../../platform/common/new-id.js';
@@ -188,10 +196,10 @@ function domainsOf(
 ): string[] {
   const domains = texts.flatMap((text, index) => {
     const read = stored.includes(text) ? { domain: text } : readDomain(text);
-    if ('domain' in read && (stored.includes(read.domain) || !coversRegistry(read.domain))) return [read.domain];
-    const message = 'refusal' in read ? read.refusal : 'covers a whole public suffix: use a name such as *.shop.co.uk';
-    faults.push({ pointer: `${at}/${index}`, message });
-    return [];
+    if ('domain' in read && stored.includes(read.domain)) return [read.domain];
+    const message = 'refusal' in read ? read.refusal : findDomainFault(read.domain);
+    if (message !== null) faults.push({ pointer: `${at}/${index}`, message });
+    return 'domain' in read && message === null ? [read.domain] : [];
   });
   return [...new Set(domains)];
 }
@@ -208,6 +216,11 @@ async function assertNoServiceDomain(
   throw new DomainError('name-taken', `${shownDomain(domain)} is reserved as a service domain.`, {
     faults: [{ pointer: at(domain), message: `has ${shownDomain(domain)}, which is a service domain` }],
   });
+}
+
+function findDomainFault(domain: string): string | null {
+  if (domain.length > DOMAIN_MAX_LENGTH) return DOMAIN_TOO_LONG;
+  return coversRegistry(domain) ? 'covers a whole public suffix: use a name such as *.shop.co.uk' : null;
 }
 
 const coversRegistry = (domain: string): boolean =>

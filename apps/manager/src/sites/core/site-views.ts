@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { DEFAULT_SITE_LIMITS } from '#libs/contracts';
 import { shownDomain } from '#libs/sites';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -21,6 +20,7 @@ import { toBackupStatusView } from './backup-times.dto.js';
 import { statusOfCertificate } from './certificate.js';
 import type { CertificateStatusView, SitesQuery, SiteView } from './site.dto.js';
 import type { SiteEntity } from '../model/site.entity.js';
+import { ALL_DEFAULT_LIMITS } from '../model/site-totals.js';
 import { ServedSites } from './site-status.js';
 import { SiteHistory } from './site-history.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
@@ -127,7 +127,7 @@ export class SiteViews {
           documentRoot: site.documentRoot,
           usesApache: site.usesApache,
           phpSettings: site.phpSettings as SiteView['spec']['phpSettings'],
-          limits: { ...DEFAULT_SITE_LIMITS, ...site.limits },
+          limits: { ...ALL_DEFAULT_LIMITS, ...site.limits },
           requestSettings: showRequestSettings(site.requestSettings),
           state,
           keepsFilesOpen: site.keepsFilesOpen,

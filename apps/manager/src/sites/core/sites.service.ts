@@ -27,7 +27,12 @@ import { Reports } from '../../fleet/node-reports/reports.js';
 import { StoreUsage } from '../../storage/stores/store-usage.js';
 import { UNUSED_WITH_APACHE } from '../caches/page-cache-status.js';
 import { uncovered } from './certificate.js';
-import { assertNotStoppedByOperator, assertNoSharedSettings, changeState } from './granted-change.js';
+import {
+  assertNotStoppedByOperator,
+  assertNoSharedSettings,
+  assertOnlyLabelsChanged,
+  changeState,
+} from './granted-change.js';
 import { assertMayAddDomains, assertMayRestoreDomains, listDomainsAround } from './granted-domains.js';
 import { assertNoNestedMailDomain } from '../../mail/model/nested-mail-domains.js';
 import { assertQuotaFits } from './quota.js';
@@ -210,7 +215,9 @@ export class SitesService {
       async (tx, site) => {
         if (site.state === 'archived') throw archived(site, 'Restore it first.');
         site.tags = input.tags ?? site.tags;
+        const before = structuredClone(site);
         await this.applySpec(tx, actor, site, input.spec ?? {});
+        assertOnlyLabelsChanged(actor, before, site);
       },
     );
   }

@@ -20,6 +20,7 @@ import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.j
 import { usesAutomaticHttps } from '../../https/model/automatic-certificate.js';
 import { isCopied, isPaused, type SiteCopyRow, type SiteMove } from '../../storage/model/site-move.js';
 import type { SiteEntity } from '../model/site.entity.js';
+import { selectNodeLimits } from '../model/site-totals.js';
 import { withholdProtectedSites } from '../requests/request-rules.js';
 import { isOn, hostNodeIdOf, livingReplica } from '../../storage/model/replica.js';
 import type { StoreEntity } from '../../storage/model/store.entity.js';
@@ -345,7 +346,7 @@ function servedSite(site: DocumentSite, state: ServedSite['state'], store: strin
     ...(site.hasShortTags ? { hasShortTags: true } : {}),
     ...(site.usesApache ? { usesApache: true } : {}),
     ...(Object.keys(site.phpSettings).length === 0 ? {} : { phpSettings: site.phpSettings }),
-    ...(Object.keys(site.limits).length === 0 ? {} : { limits: site.limits }),
+    ...(Object.keys(selectNodeLimits(site.limits)).length === 0 ? {} : { limits: selectNodeLimits(site.limits) }),
     ...(Object.keys(site.requestSettings).length === 0 ? {} : { requestSettings: site.requestSettings }),
     ...(isOutside ? { isOutside } : {}),
     ...(site.keepsFilesOpen ? { keepsFilesOpen: true } : {}),

@@ -1,6 +1,7 @@
 import { Column, Entity } from 'typeorm';
-import type { PhpSettings, RequestSettings, SiteLimits } from '#libs/contracts';
+import type { PhpSettings, RequestSettings } from '#libs/contracts';
 import { TaggedEntity } from '../../platform/database/versioned.entity.js';
+import type { AllSiteLimits } from './site-totals.js';
 import type { HttpsMode, SiteState } from './site.js';
 
 @Entity('site')
@@ -54,7 +55,7 @@ export class SiteEntity extends TaggedEntity {
 
   /** The limits that differ from the defaults. */
   @Column('jsonb', { default: {} })
-  limits!: Partial<SiteLimits>;
+  limits!: Partial<AllSiteLimits>;
 
   @Column('boolean', { default: false })
   keepsFilesOpen!: boolean;

@@ -9,10 +9,13 @@ import { Transactor } from '../../platform/database/transactor.js';
 import { isName } from '../../platform/http/bodies/text.js';
 import type { SiteState } from '../model/site.js';
 
+const COLUMNS = 'id, name, state, stopped_by_grant AS "stoppedByGrant"';
+
 export interface OwningSite {
   readonly id: string;
   readonly name: string;
   readonly state: SiteState;
+  readonly stoppedByGrant: boolean;
 }
 
 /** Finds a site by its name, its id or one of its domains. `text` need not have been validated. */
@@ -20,8 +23,8 @@ export async function findSite(tx: EntityManager, text: string): Promise<OwningS
   const read = readDomain(text);
   const [site] = await rowsOf<OwningSite>(
     tx,
-    `SELECT id, name, state FROM site WHERE name = $1 OR id = $2
-     UNION ALL SELECT id, name, state FROM site JOIN site_domain d ON d.site_id = id WHERE d.domain = $3`,
+    `SELECT ${COLUMNS} FROM site WHERE name = $1 OR id = $2
+     UNION ALL SELECT ${COLUMNS} FROM site JOIN site_domain d ON d.site_id = id WHERE d.domain = $3`,
     [isName(text) ? text : null, ULID.test(text) ? text : null, 'domain' in read ? read.domain : null],
   );
   return site ?? null;
@@ -33,10 +36,10 @@ export async function readOwningSites(
   objects: readonly { readonly siteId: string }[],
 ): Promise<(object: { readonly siteId: string }) => OwningSite> {
   const ids = objects.map(({ siteId }) => siteId);
-  const rows = await rowsOf<OwningSite>(tx, 'SELECT id, name, state FROM site WHERE id = ANY ($1)', [ids]);
+  const rows = await rowsOf<OwningSite>(tx, `SELECT ${COLUMNS} FROM site WHERE id = ANY ($1)`, [ids]);
   const sites = new Map(rows.map((site) => [site.id, site]));
   // The site can have been purged since the objects were read.
-  return ({ siteId }) => sites.get(siteId) ?? { id: siteId, name: siteId, state: 'archived' };
+  return ({ siteId }) => sites.get(siteId) ?? { id: siteId, name: siteId, state: 'archived', stoppedByGrant: false };
 }
 
 /** Finds the site that a request about an owned object concerns, so that the user's grants on that site apply. */

@@ -1,6 +1,7 @@
 import type { Type } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
+import type { Change, ChangeTerms } from '../../changes/change.js';
 import { type KindApi, kindController } from '../../changes/kinds/kind-api.js';
 import type { NewObject } from '../../changes/kinds/kind-bodies.js';
 import { KindObjects } from '../../changes/kinds/kind-objects.js';
@@ -9,11 +10,13 @@ import { type Actor, mayDo } from '../../platform/actor/actor.js';
 import { GrantedBy } from '../../platform/actor/auth.decorators.js';
 import { objectName } from '../../platform/actor/granted-object.js';
 import { newId } from '../../platform/common/new-id.js';
+import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import type { Precondition } from '../../platform/http/headers/etag.js';
 import type { ListQuery } from '../../platform/http/lists/list.dto.js';
 import type { Condition } from '../../platform/http/lists/paginate.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { OperationSubject } from '../../records/operations/operation.js';
+import { assertNotStoppedByOperator } from '../core/granted-change.js';
 import { findSite, type OwningSite, OwningSiteOfRequest, readOwningSites } from './owning-site.js';
 import { assertNoneRemovedWithSite, assertSitesExist } from './restore-checks.js';
 import { SiteObjectEntity } from '../model/site-object.entity.js';
@@ -54,11 +57,33 @@ export abstract class SiteObjects<Row extends SiteObjectEntity> extends KindObje
     });
   }
 
+  override creation(
+    actor: Actor,
+    input: NewObject,
+    terms: ChangeTerms,
+    id = newId(this.services.clock.now()),
+  ): Change<Row> {
+    const change = super.creation(actor, input, terms, id);
+    if (actor.scopes.has('sites:write')) return change;
+    const work: typeof change.work = async (tx) => {
+      await lockUntilCommit(tx, 'hosting');
+      const site = await requireSite(tx, input.site ?? '', '/site');
+      this.assertChangeable(actor, site);
+      return super.creation(actor, await this.limitOwnersInput(tx, actor, input, site.id), terms, id).work(tx);
+    };
+    return { ...change, work };
+  }
+
   /** Adds a deleted object again, with its keys and passwords. It throws before it writes, if the actor may not add it. */
   async addAgain(tx: EntityManager, actor: Actor, { siteId, name, tags, spec }: FormerObject): Promise<void> {
     const row = await this.newRow(tx, actor, { site: siteId, name, spec });
     await this.assertNameFree(tx, row, name);
     await tx.save(Object.assign(row, { id: newId(this.services.clock.now()), name, tags, spec }));
+  }
+
+  /** Override this to refuse or lower what a user with only a grant on the site asks for in a new object. */
+  protected limitOwnersInput(_tx: EntityManager, _actor: Actor, input: NewObject, _siteId: string): Promise<NewObject> {
+    return Promise.resolve(input);
   }
 
   /** Override this if the views have a `status`. It reads what all of the rows need, and returns a lookup. */
@@ -109,11 +134,13 @@ export abstract class SiteObjects<Row extends SiteObjectEntity> extends KindObje
     return (await readOwningSites(tx, [row]))(row);
   }
 
-  private assertChangeable(actor: Actor, { id, name, state }: OwningSite): void {
+  private assertChangeable(actor: Actor, site: OwningSite): void {
+    const { id, name, state } = site;
     // The route's guard has checked this, but a domain can have moved to another site since.
     if (!mayDo(actor, 'sites:write', objectName('site', id))) {
       throw new DomainError('forbidden', `Changing the site ${name} needs the scope sites:write.`);
     }
+    if (state === 'suspended') assertNotStoppedByOperator(actor, site, `change its ${this.api.kind.plural}`);
     if (state !== 'archived') return;
     throw new DomainError(
       'conflict',

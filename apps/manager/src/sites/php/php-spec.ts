@@ -1,15 +1,10 @@
 import type { EntityManager } from 'typeorm';
-import {
-  DEFAULT_SITE_LIMITS,
-  messagesVersionOf,
-  type PhpSettings,
-  type SiteLimitName,
-  type SiteLimits,
-} from '#libs/contracts';
+import { messagesVersionOf, type PhpSettings } from '#libs/contracts';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { Reports } from '../../fleet/node-reports/reports.js';
 import { PHP_MESSAGES_VERSION, PhpReports } from './php-reports.js';
+import { ALL_DEFAULT_LIMITS, type AllSiteLimits } from '../model/site-totals.js';
 import type { SiteLimitsSpec, SitePhpSettings } from './site-php.dto.js';
 
 /** The columns of a site that say how its PHP runs. They hold only what differs from the defaults. */
@@ -17,7 +12,7 @@ export interface PhpColumns {
   readonly documentRoot: string;
   readonly usesApache: boolean;
   readonly phpSettings: PhpSettings;
-  readonly limits: Partial<SiteLimits>;
+  readonly limits: Partial<AllSiteLimits>;
 }
 
 interface WrittenPhp {
@@ -37,7 +32,7 @@ function mergeFields(present: object, written: object | undefined): [string, unk
 export function mergePhpSpec(present: PhpColumns, written: WrittenPhp): PhpColumns {
   const settings = mergeFields(present.phpSettings, written.phpSettings).filter(([, value]) => value !== null);
   const limits = mergeFields(present.limits, written.limits).filter(
-    ([name, value]) => value !== DEFAULT_SITE_LIMITS[name as SiteLimitName],
+    ([name, value]) => value !== ALL_DEFAULT_LIMITS[name as keyof AllSiteLimits],
   );
   return {
     documentRoot: written.documentRoot ?? present.documentRoot,

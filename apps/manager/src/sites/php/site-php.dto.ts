@@ -2,15 +2,14 @@ import { applyDecorators } from '@nestjs/common';
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsBoolean, IsInt, Matches, Max, Min } from 'class-validator';
 import {
-  DEFAULT_SITE_LIMITS,
   DOCUMENT_ROOT_PATTERN,
   PHP_SETTING_RANGES,
   PHP_VERSION_PATTERN,
   SITE_LIMIT_NAMES,
-  SITE_LIMIT_RANGES,
   type SiteLimitName,
 } from '#libs/contracts';
 import { Nullable, Optional } from '../../platform/http/bodies/text.js';
+import { ALL_DEFAULT_LIMITS, ALL_LIMIT_RANGES, type AllSiteLimits } from '../model/site-totals.js';
 
 function IsSetting(name: keyof typeof PHP_SETTING_RANGES): PropertyDecorator {
   const { min, max } = PHP_SETTING_RANGES[name];
@@ -18,13 +17,13 @@ function IsSetting(name: keyof typeof PHP_SETTING_RANGES): PropertyDecorator {
   return applyDecorators(documented, Nullable(), IsInt(), Min(min), Max(max));
 }
 
-function IsLimit(name: SiteLimitName): PropertyDecorator {
-  const { min, max } = SITE_LIMIT_RANGES[name];
+function IsLimit(name: keyof AllSiteLimits): PropertyDecorator {
+  const { min, max } = ALL_LIMIT_RANGES[name];
   const documented = ApiPropertyOptional({
     type: 'integer',
     minimum: min,
     maximum: max,
-    default: DEFAULT_SITE_LIMITS[name],
+    default: ALL_DEFAULT_LIMITS[name],
   });
   return applyDecorators(documented, Optional(), IsInt(), Min(min), Max(max));
 }
@@ -83,7 +82,7 @@ export class SitePhpSettings {
   openBasedir?: boolean | null;
 }
 
-/** What a site may use on each node. An omitted limit stays as it is. */
+/** What a site may use on each node, and of its database service. An omitted limit stays as it is. */
 export class SiteLimitsSpec {
   /** The memory of PHP and cron jobs together. Above it, the kernel kills the site's largest process. */
   @IsLimit('memoryMegabytes')
@@ -104,6 +103,14 @@ export class SiteLimitsSpec {
   /** How many recipients the site may send mail to. With 0, it cannot send mail. */
   @IsLimit('mailsPerHour')
   mailsPerHour?: number;
+
+  /** The owner may add databases until their quotas, including those of removed ones, add up to this. 0 means no limit. */
+  @IsLimit('databaseMegabytes')
+  databaseMegabytes?: number;
+
+  /** Simultaneous connections from all nodes. The site's database users get equal shares, each at most half. */
+  @IsLimit('databaseConnections')
+  databaseConnections?: number;
 }
 
 export class LimitHitView {

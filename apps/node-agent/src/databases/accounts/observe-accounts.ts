@@ -13,6 +13,8 @@ export interface Ownership {
 export interface ObservedAccount {
   readonly passwordHash: string;
   readonly isLocked: boolean;
+  readonly maxConnections: number;
+  readonly openConnections: number;
   /** The privileges on each database. */
   readonly grants: ReadonlyMap<string, readonly string[]>;
 }
@@ -40,15 +42,22 @@ export async function observeAccounts(sql: Sql): Promise<ObservedAccounts> {
         .map((row) => [row['name'] ?? '', { id: row['id'] ?? '', siteId: row['site_id'] ?? '' }]),
     );
   const users = await sql(`SELECT user, host, JSON_VALUE(priv, '$.authentication_string') AS hash,
-    JSON_VALUE(priv, '$.account_locked') AS locked FROM mysql.global_priv`);
+    JSON_VALUE(priv, '$.account_locked') AS locked, JSON_VALUE(priv, '$.max_user_connections') AS most
+    FROM mysql.global_priv`);
+  const open = await sql(
+    'SELECT BINARY user AS name, count(*) AS count FROM information_schema.processlist GROUP BY 1',
+  );
+  const openByUser = new Map(open.map(({ name, count }) => [name, Number(count)]));
   const grants = await readGrants(sql);
   const accounts = users
     .filter(({ host }) => host === '%')
-    .map(({ user, hash, locked }): [string, ObservedAccount] => [
+    .map(({ user, hash, locked, most }): [string, ObservedAccount] => [
       user ?? '',
       {
         passwordHash: hash ?? '',
         isLocked: locked === '1' || locked === 'true',
+        maxConnections: Number(most ?? 0),
+        openConnections: openByUser.get(user) ?? 0,
         grants: grants.get(`'${user}'@'%'`) ?? new Map<string, string[]>(),
       },
     ]);

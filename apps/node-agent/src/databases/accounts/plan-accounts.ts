@@ -1,5 +1,6 @@
 import {
   type DatabaseServer,
+  DEFAULT_USER_CONNECTIONS,
   type HostedDatabase,
   type HostedDatabaseUser,
   importUserOf,
@@ -38,7 +39,6 @@ const READING = ['SELECT', 'SHOW VIEW', 'LOCK TABLES'];
 const SHRINKING = ['DELETE', 'DROP', 'ALTER', 'EXECUTE', 'TRIGGER', 'EVENT', 'CREATE TEMPORARY TABLES'];
 const GROWING = ['INSERT', 'UPDATE', 'CREATE', 'INDEX', 'REFERENCES', 'CREATE VIEW', 'CREATE ROUTINE', 'ALTER ROUTINE'];
 const REFERRING = ['SELECT', 'SHOW VIEW', 'EXECUTE', 'REFERENCES'];
-const CONNECTIONS_PER_USER = 100;
 const NO_PASSWORD = `*${'0'.repeat(40)}`;
 
 const accountOf = (user: string): string => `${quoteName(user)}@'%'`;
@@ -167,11 +167,15 @@ function planUser(
 ): string[] {
   const account = accountOf(user.name);
   const present = accounts.get(user.name);
-  const login = `IDENTIFIED BY PASSWORD '${user.passwordHash}' WITH MAX_USER_CONNECTIONS ${CONNECTIONS_PER_USER} ACCOUNT ${user.isLocked ? 'LOCK' : 'UNLOCK'}`;
+  const { maxConnections = DEFAULT_USER_CONNECTIONS } = user;
+  const login = `IDENTIFIED BY PASSWORD '${user.passwordHash}' WITH MAX_USER_CONNECTIONS ${maxConnections} ACCOUNT ${user.isLocked ? 'LOCK' : 'UNLOCK'}`;
   const isLoginChanged =
     present !== undefined && (present.passwordHash !== user.passwordHash || present.isLocked !== user.isLocked);
   const statements = present === undefined ? [claim('user', user), `CREATE USER ${account} ${login}`] : [];
-  if (isLoginChanged) statements.push(`ALTER USER ${account} ${login}`);
+  const isLimitChanged = present !== undefined && present.maxConnections !== maxConnections;
+  if (isLoginChanged || isLimitChanged) statements.push(`ALTER USER ${account} ${login}`);
+  // A site could otherwise add its users one by one, and keep the larger shares of the earlier ones open.
+  const isOverLimit = isLimitChanged && present.openConnections > maxConnections;
 
   let hasLostPrivileges = false;
   for (const name of new Set([...user.databases, ...(user.others?.keys() ?? []), ...(present?.grants.keys() ?? [])])) {
@@ -188,7 +192,7 @@ function planUser(
     hasLostPrivileges ||= excess.length > 0;
   }
   // An open connection keeps its login, and the privileges on its current database.
-  return isLoginChanged || hasLostPrivileges ? [...statements, disconnect(user.name)] : statements;
+  return isLoginChanged || hasLostPrivileges || isOverLimit ? [...statements, disconnect(user.name)] : statements;
 }
 
 function privilegesOf({ isReadOnly, others }: PlannedUser, { quotaBytes }: HostedDatabase, bytes: number): string[] {

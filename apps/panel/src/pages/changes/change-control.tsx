@@ -18,7 +18,14 @@ type View = Schemas['ChangeControlView'];
 type Field = keyof View['spec'];
 const t = texts.changeControl;
 const KEY = ['change-control'];
-const FIELDS = ['maxServices', 'maxServers', 'maxServerPercent', 'keptRevisions'] as const satisfies readonly Field[];
+const FIELDS = [
+  'maxServices',
+  'maxServers',
+  'maxServerPercent',
+  'keptRevisions',
+  'keptDays',
+  'ownerChangesPerDay',
+] as const satisfies readonly Field[];
 
 function ChangeControlForm({ view }: { view: View }): ReactElement {
   const queries = useQueryClient();

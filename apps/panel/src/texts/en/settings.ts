@@ -21,6 +21,12 @@ export const settings = {
     about: 'Set how much traffic one change may affect without confirmation, and how many revisions are kept.',
     keptRevisions: 'Revisions to keep',
     keptRevisionsHelp: 'Each configuration change creates a revision. You can restore any revision that is still kept.',
+    keptDays: 'Days of history',
+    keptDaysHelp:
+      'Younger revisions are kept, however many there are. A backup needs them to restore zones and mail addresses.',
+    ownerChangesPerDay: 'Daily changes of a site owner',
+    ownerChangesPerDayHelp:
+      'How many revisions a customer, or a viewer with a grant on a site, may create in 24 hours.',
     maxServices: 'Services per change',
     maxServicesHelp:
       'A change that takes traffic away from more services than this needs confirmation. With 0, every such change does.',

@@ -36,6 +36,8 @@ export const sitePhp = {
       processes: 'Processes',
       phpWorkers: 'Simultaneous PHP requests',
       mailsPerHour: 'Mail recipients per hour',
+      databaseMegabytes: 'Total of database quotas (MB)',
+      databaseConnections: 'Database connections',
     },
     limitHelp: {
       memoryMegabytes: "For PHP and cron jobs together. Above it, the site's largest process is killed.",
@@ -43,8 +45,10 @@ export const sitePhp = {
       processes: 'For PHP and cron jobs together.',
       phpWorkers: 'Further requests wait.',
       mailsPerHour: 'Through the mail relay. With 0, the site cannot send mail.',
+      databaseMegabytes: 'The owner can add databases until their quotas add up to this. 0 means no limit.',
+      databaseConnections: 'The database users get equal shares, each at most half.',
     },
-    perNode: 'Limits apply on each app server separately.',
+    perNode: 'Limits apply on each app server separately, except those on databases.',
     noLimit: 'No limit',
     reached: {
       memoryMegabytes: 'A process was killed at the memory limit',

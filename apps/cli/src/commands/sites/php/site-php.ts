@@ -25,6 +25,8 @@ export interface PhpOptions {
   readonly maxProcesses?: number;
   readonly maxWorkers?: number;
   readonly maxMails?: number;
+  readonly maxDatabases?: number;
+  readonly maxDatabaseConnections?: number;
 }
 
 const megabytes = (text: string): number => Math.ceil(byteSize(text) / 1024 ** 2);
@@ -59,7 +61,9 @@ export const withPhpFlags = (command: Command): Command =>
     .option('--max-cpu <percent>', 'CPU time on each node; 100 is one core, 0 is no limit', wholeNumber)
     .option('--max-processes <count>', 'processes on each node', wholeNumber)
     .option('--max-workers <count>', 'simultaneous PHP requests on each node', wholeNumber)
-    .option('--max-mails <count>', 'mail recipients per hour on each node', wholeNumber);
+    .option('--max-mails <count>', 'mail recipients per hour on each node', wholeNumber)
+    .option('--max-databases <size>', 'total quota up to which the owner may add databases; 0 is no limit', megabytes)
+    .option('--max-database-connections <count>', "connections of all the site's database users", wholeNumber);
 
 /** Returns the field `name` with the given values, or nothing if no value was given. */
 function groupOf(name: string, values: Record<string, unknown>): object {
@@ -93,6 +97,8 @@ export function phpSpecOf(
       processes: options.maxProcesses,
       phpWorkers: options.maxWorkers,
       mailsPerHour: options.maxMails,
+      databaseMegabytes: options.maxDatabases,
+      databaseConnections: options.maxDatabaseConnections,
     }),
   };
 }

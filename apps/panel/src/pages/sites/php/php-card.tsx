@@ -47,7 +47,7 @@ function Facts({ name, spec: { php, documentRoot, phpSettings, cachesLinks, limi
       {php && status.php.restartedAt !== null && <Fact term={t.restartedAt}>{exactly(status.php.restartedAt)}</Fact>}
       {LIMIT_NAMES.map((limit) => (
         <Fact key={limit} term={t.limits[limit]}>
-          {limit === 'cpuPercent' && limits[limit] === 0 ? t.noLimit : limits[limit]}
+          {(limit === 'cpuPercent' || limit === 'databaseMegabytes') && limits[limit] === 0 ? t.noLimit : limits[limit]}
         </Fact>
       ))}
     </DescriptionList>
