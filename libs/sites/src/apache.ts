@@ -1,3 +1,4 @@
+import { renderApacheAreas, renderApachePages } from './apache-requests.js';
 import { SCRIPT_HANDLER } from './htaccess/handlers.js';
 import { PUBLIC_VARIABLE } from './htaccess/rules.js';
 import { apacheNameOf, poolsDirectoryOf } from './php-fpm.js';
@@ -64,7 +65,9 @@ LimitRequestBody 0
 LimitRequestLine 16384
 LimitRequestFieldSize 16384
 TypesConfig /etc/mime.types
-DirectoryIndex index.html index.htm index.php
+AddType application/x-gzip .gz .tgz
+AddType text/html .shtml
+${renderApachePages(site, root)}
 DocumentRoot ${root}
 RemoteIPHeader ${APACHE_HEADERS.client}
 RemoteIPInternalProxy 127.0.0.0/8
@@ -92,6 +95,14 @@ Header set X-Accel-Redirect /.directorate-closed "expr=%{REQUEST_FILENAME} =~ m#
 Header set X-Accel-Redirect /.directorate-closed "expr=%{HANDLER} =~ m#(?i)${SCRIPT_HANDLER}# && -f %{REQUEST_FILENAME}"
 # The name of the file counts, because rewrite rules and DirectoryIndex can lead to it from any URL.
 Header set X-Accel-Redirect /.directorate-closed "expr=%{REQUEST_FILENAME} =~ m#(?s)^${root}.*?${PRIVATE_FILE}# && -z reqenv('${PUBLIC_VARIABLE}') && -f %{REQUEST_FILENAME}"
+# nginx passes on a hidden path if it finds no such file. But it cannot read all files, and applies no rewrite rule.
+<If "%{THE_REQUEST} =~ m#(?i)^[^?]*(/|%2f)(\.|%2e)# && %{REQUEST_FILENAME} =~ m#(?s)^${root}.*/\.(?!well-known(/|\z))# && -e %{REQUEST_FILENAME}">
+  Require all denied
+  # "Satisfy any" in an .htaccess would override the line above.
+  SetHandler none
+  Header always set X-Accel-Redirect /.directorate-none
+</If>
+${renderApacheAreas(site)}
 <VirtualHost ${address}:${APACHE_PORTS.http}>
   ServerName http://localhost:80
   ${onlyFromNginx}

@@ -40,6 +40,7 @@ export {
   type WebPlaces,
   type WebSite,
 } from './site.js';
+export { listProtectedAreas, passwordsDirectoryOf } from './protected-areas.js';
 export { PRIVATE_FILE } from './private-files.js';
 export { accountNameFor } from './service-users.js';
 export { visit, VISIT_STATES, type Visit } from './visit/visit.js';

@@ -1,4 +1,5 @@
 import { APACHE_HEADERS, APACHE_PORTS, apacheAddressOf } from './apache.js';
+import { LOGIN_HEADERS } from './apache-requests.js';
 import { FORWARDED_VISITOR as visitor, HOP_HEADERS } from './nginx-hop.js';
 import { HIDDEN_PATH, keyOf, LIMIT_REQUESTS } from './nginx-paths.js';
 import { PAGES } from './pages.js';
@@ -9,12 +10,14 @@ interface ApacheLines {
   readonly maps: readonly string[];
   /** Goes into the server block, after the answers that need no file lookup. */
   readonly rule: readonly string[];
+  /** Goes into the location of hidden paths, after the test that no such file exists. */
+  readonly missingRule: string;
 }
 
 /** Renders the nginx directives that proxy requests to a site's Apache. They are empty if no site uses Apache. */
 export function renderApacheProxy(sites: readonly WebSite[], places: WebPlaces): ApacheLines {
   const proxied = sites.flatMap((site) => (site.apache === undefined ? [] : [{ name: keyOf(site), ...site.apache }]));
-  if (proxied.length === 0) return { maps: [], rule: [] };
+  if (proxied.length === 0) return { maps: [], rule: [], missingRule: '' };
   const mapByUser = (variable: string, valueOf: (site: (typeof proxied)[number]) => string): string[] => [
     `map $directorate_user ${variable} {`,
     '  volatile;',
@@ -28,6 +31,11 @@ map "$directorate_closed$upstream_status:$uri" $directorate_apache_path {
   default 1;
   "~^[^:]" "";
   "~${HIDDEN_PATH}" "";
+}
+map $upstream_status $directorate_awaits_apache {
+  volatile;
+  default "";
+  "" $directorate_apache_address;
 }
 # Many .htaccess files test this header before they redirect to HTTPS. A CDN in front of the cluster sets its own.
 map $http_x_forwarded_proto $directorate_forwarded_proto {
@@ -52,6 +60,8 @@ map ${visitor.scheme} $directorate_apache_port {
     proxy_set_header ${APACHE_HEADERS.key} $directorate_apache_key;
     proxy_set_header ${APACHE_HEADERS.client} ${visitor.address};
     proxy_set_header ${HOP_HEADERS.visit} "";
+    proxy_set_header ${LOGIN_HEADERS.area} $directorate_area;
+    proxy_set_header ${LOGIN_HEADERS.user} $directorate_login;
     proxy_set_header X-Forwarded-Proto $directorate_forwarded_proto;
     proxy_pass_header X-Accel-Buffering;
     proxy_request_buffering off;
@@ -68,5 +78,8 @@ map ${visitor.scheme} $directorate_apache_port {
       ...mapByUser('$directorate_apache_key', ({ key }) => word(key)),
     ],
     rule: rule.split('\n'),
+    missingRule: `if ($directorate_awaits_apache) {
+      rewrite ^ /.directorate-apache last;
+    }`,
   };
 }

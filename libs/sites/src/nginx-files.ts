@@ -1,8 +1,19 @@
 import { PHP_SOURCE } from './apache.js';
+import { MORE_MEDIA_TYPES } from './media-types.js';
 import { renderApacheProxy } from './nginx-apache.js';
 import { renderCachePermit } from './nginx-cache.js';
 import { FORWARDED_VISITOR, HOP_HEADERS, renderMainContext, storeSocketOf, tableSize } from './nginx-hop.js';
-import { HIDDEN_PATH, keyOf, LIMIT_REQUESTS, PATH_LOCATIONS, REFUSE_CLOSED, renderPathMaps } from './nginx-paths.js';
+import { countLogins, renderPasswords } from './nginx-passwords.js';
+import {
+  GO_TO_MISSING,
+  HIDDEN_PATH,
+  keyOf,
+  LIMIT_REQUESTS,
+  PATH_LOCATIONS,
+  REFUSE_CLOSED,
+  renderPathMaps,
+} from './nginx-paths.js';
+import { renderErrorPages, renderSitePages } from './nginx-site-pages.js';
 import { toCgiName } from './nginx-visitor.js';
 import { PAGES } from './pages.js';
 import type { WebPlaces, WebSite } from './site.js';
@@ -12,7 +23,7 @@ const FASTCGI_PARAMETERS: Readonly<Record<string, string>> = {
   // With the resolved path, PHP runs the new release as soon as a deployment changes a link to the document root.
   SCRIPT_FILENAME: '$realpath_root$fastcgi_script_name',
   SCRIPT_NAME: '$fastcgi_script_name',
-  PATH_INFO: '$fastcgi_path_info',
+  PATH_INFO: '$fastcgi_path_info if_not_empty',
   DOCUMENT_ROOT: '$realpath_root',
   DOCUMENT_URI: '$document_uri',
   REQUEST_URI: '$request_uri',
@@ -20,8 +31,8 @@ const FASTCGI_PARAMETERS: Readonly<Record<string, string>> = {
   REQUEST_SCHEME: FORWARDED_VISITOR.scheme,
   HTTPS: `${FORWARDED_VISITOR.https} if_not_empty`,
   QUERY_STRING: '$query_string',
-  CONTENT_TYPE: '$content_type',
-  CONTENT_LENGTH: '$content_length',
+  CONTENT_TYPE: '$content_type if_not_empty',
+  CONTENT_LENGTH: '$content_length if_not_empty',
   SERVER_PROTOCOL: FORWARDED_VISITOR.protocol,
   GATEWAY_INTERFACE: 'CGI/1.1',
   SERVER_SOFTWARE: 'nginx',
@@ -31,7 +42,8 @@ const FASTCGI_PARAMETERS: Readonly<Record<string, string>> = {
   SERVER_PORT: FORWARDED_VISITOR.serverPort,
   SERVER_NAME: '$host',
   HTTP_HOST: '$http_host',
-  REDIRECT_STATUS: '200',
+  REDIRECT_STATUS: '$directorate_redirect_status',
+  REMOTE_USER: '$directorate_login if_not_empty',
   // PHP would mistake the Proxy header for the HTTP_PROXY variable.
   HTTP_PROXY: '""',
   ...Object.fromEntries(Object.values(HOP_HEADERS).map((name) => [toCgiName(name), '"" if_not_empty'])),
@@ -77,10 +89,14 @@ const LARGE = [
 const COMPRESSED = [
   'text/plain',
   'text/css',
+  'text/csv',
   'text/xml',
   'text/javascript',
   'application/javascript',
   'application/json',
+  'application/manifest+json',
+  'application/wasm',
+  'application/xhtml+xml',
   'application/xml',
   'application/rss+xml',
   'application/atom+xml',
@@ -88,6 +104,28 @@ const COMPRESSED = [
   'font/ttf',
   'font/otf',
 ];
+
+/**
+ * Sends the requested file. try_files would open it twice, which is slow on NFS, and would take an unreadable file for a
+ * missing one. The error pages are recursive, because the index file of a directory passes through here a second time.
+ */
+const SEND_FILE = `default_type application/octet-stream;
+    expires $directorate_expires;
+    log_not_found off;
+    error_page 403 = @directorate_forbidden;
+    error_page 404 = @directorate_missing;
+    error_page 405 = @directorate_other_method;
+    recursive_error_pages on;`;
+
+/** Refuses a file that exists. Otherwise the path may be a page of the application, such as /wiki/.NET. */
+const renderNeverServed = (passToApache: string): string => `if (-e $request_filename) {
+      rewrite ^ /.directorate-none last;
+    }
+    if ($directorate_closed) {
+      rewrite ^ /.directorate-closed last;
+    }
+    ${passToApache}
+    ${GO_TO_MISSING}`;
 
 /** Names the nginx of a store, and its files. */
 export const storeNginxNameOf = (store: string): string => `nginx-store-${store}`;
@@ -99,8 +137,11 @@ export const storeNginxNameOf = (store: string): string => `nginx-store-${store}
 export function renderStoreNginx(store: string, sites: readonly WebSite[], places: WebPlaces): string {
   const apache = renderApacheProxy(sites, places);
   const permit = renderCachePermit(sites, places);
+  const passwords = renderPasswords(sites, places);
+  const pages = renderSitePages(sites);
+  const rules = [...passwords.rule, ...permit.rule, ...pages.rule, ...apache.rule];
   return [
-    ...head(places, store, sites.length),
+    ...head(places, store, sites.length + countLogins(sites)),
     ...FORWARDED_VISITOR.lines,
     'map $directorate_user $directorate_site {',
     '  default "";',
@@ -113,22 +154,19 @@ export function renderStoreNginx(store: string, sites: readonly WebSite[], place
     ...renderPathMaps(sites),
     ...apache.maps,
     ...permit.maps,
-    ...server(places, store, [...permit.rule, ...apache.rule]),
+    ...passwords.maps,
+    ...pages.maps,
+    ...server(places, store, rules, renderNeverServed(apache.missingRule)),
     '}',
     '',
   ].join('\n');
 }
 
-function head(places: WebPlaces, store: string, siteCount: number): string[] {
+function head(places: WebPlaces, store: string, entryCount: number): string[] {
   return `${renderMainContext(places, storeNginxNameOf(store))}
 http {
 include /etc/nginx/mime.types;
-types {
-  text/javascript mjs;
-  font/ttf ttf;
-  font/otf otf;
-  application/manifest+json webmanifest;
-}
+${MORE_MEDIA_TYPES}
 default_type application/octet-stream;
 access_log off;
 sendfile on;
@@ -156,11 +194,11 @@ ${Object.entries(FASTCGI_PARAMETERS)
 limit_conn_zone $directorate_user zone=directorate_requests:1m;
 limit_conn_log_level warn;
 map_hash_bucket_size 512;
-map_hash_max_size ${tableSize(siteCount)};`.split('\n');
+map_hash_max_size ${tableSize(entryCount)};`.split('\n');
 }
 
 /** Renders the part that all sites share. `$directorate_site` is "user mode ", or empty for an unknown site. */
-function server(places: WebPlaces, store: string, rules: readonly string[]): string[] {
+function server(places: WebPlaces, store: string, rules: readonly string[], neverServed: string): string[] {
   const [run, www] = [word(places.run), word(places.www)];
   return `map $uri $directorate_expires {
   default off;
@@ -172,15 +210,26 @@ map "$status $upstream_status" $directorate_retry {
   default "";
   "503 " 300;
 }
+# As on Apache, a form may be posted to a static page. The redirect to the same path turns the request into a GET.
+map $request_method $directorate_method_location {
+  volatile;
+  default @directorate_refused_method;
+  POST $uri;
+  OPTIONS @directorate_options;
+}
+map "$status $request_method $upstream_status" $directorate_allow {
+  default "";
+  "~^(?:405 \\S+|200 OPTIONS) \\z" "GET, POST, OPTIONS, HEAD";
+}
 server {
   listen unix:${word(storeSocketOf(places, store))} backlog=4096;
   server_name _;
   root ${www}/$directorate_user/html$directorate_root;
   # Keeps a site from serving the files of another site through a link.
   disable_symlinks if_not_owner from=${www}/$directorate_user;
-  index index.html index.htm index.php;
   default_type text/html;
   add_header Retry-After $directorate_retry always;
+  add_header Allow $directorate_allow always;
   if ($directorate_site = "") {
     return 503 '${PAGES.unavailable}';
   }
@@ -195,7 +244,7 @@ ${rules.join('\n')}
   }
   ${PATH_LOCATIONS}
   location ~ ${HIDDEN_PATH} {
-    return 404;
+    ${neverServed}
   }
   location ~ [^/]\\.php(/|\\z) {
     ${REFUSE_CLOSED}
@@ -203,53 +252,62 @@ ${rules.join('\n')}
       return 503 '${PAGES.unavailable}';
     }
     if ($directorate_site !~ " php ") {
-      return 404;
+      rewrite ^ /.directorate-none last;
     }
     fastcgi_split_path_info (?s)^(.+?\\.php)(/.*)?\\z;
-    # $fastcgi_script_name would keep its value after the rewrite.
+    error_page 418 = @directorate_no_script;
+    ${renderErrorPages(502, 504)}
+    recursive_error_pages on;
+    # $fastcgi_script_name would keep its value after a rewrite.
     if (!-f $document_root$directorate_file) {
-      rewrite ^ $directorate_multisite last;
+      return 418;
     }
     ${LIMIT_REQUESTS}
     fastcgi_pass unix:${run}/doors/$directorate_user.sock;
   }
+  location @directorate_no_script {
+    # Without this, nginx opens a file to test it, and takes an unreadable script for a missing one.
+    disable_symlinks off;
+    if (-f $document_root$directorate_file) {
+      rewrite ^ /.directorate-closed last;
+    }
+    ${GO_TO_MISSING}
+  }
   # Never serve PHP source files that are not executed.
   location ~* ${PHP_SOURCE} {
-    return 404;
+    ${neverServed}
   }
   location ~* \\.(${LARGE.join('|')})\\z {
     ${REFUSE_CLOSED}
     aio threads;
-    default_type application/octet-stream;
-    expires $directorate_expires;
-    try_files $uri $directorate_existing/ @directorate_missing;
+    ${SEND_FILE}
   }
-  # try_files would open each file twice, which is slow on NFS, so it is only the fallback.
   location / {
-    default_type application/octet-stream;
-    expires $directorate_expires;
-    log_not_found off;
-    error_page 403 404 405 = @directorate_other;
-    error_page 418 = @directorate_open;
-    # The index file of a directory passes through here a second time.
-    recursive_error_pages on;
     ${REFUSE_CLOSED}
+    ${SEND_FILE}
+    error_page 418 = @directorate_open;
     if ($directorate_open) {
       return 418;
     }
   }
   # On NFS, opening a file costs more than sending it.
   location @directorate_open {
-    default_type application/octet-stream;
-    expires $directorate_expires;
     open_file_cache max=2000 inactive=20s;
     open_file_cache_valid 1s;
+    ${SEND_FILE}
+  }
+  # nginx refuses most methods before it has looked for the file.
+  location @directorate_other_method {
+    error_page 403 = @directorate_forbidden;
+    error_page 405 = $directorate_method_location;
+    recursive_error_pages on;
     try_files $uri $directorate_existing/ @directorate_missing;
   }
-  location @directorate_other {
-    default_type application/octet-stream;
-    expires $directorate_expires;
-    try_files $uri $directorate_existing/ @directorate_missing;
+  location @directorate_options {
+    return 200 "";
+  }
+  location @directorate_refused_method {
+    return 405;
   }
 }`.split('\n');
 }

@@ -3,6 +3,7 @@ import { type ChallengedDomains, renderChallenges } from './acme-challenges.js';
 import { renderAccessLogFormat } from './log-lines.js';
 import { renderMailAutoconfig } from './mail-autoconfig.js';
 import { renderMainContext, tableSize } from './nginx-hop.js';
+import { countRedirects, renderRedirects } from './nginx-redirects.js';
 import { renderRouting } from './nginx-routing.js';
 import { renderVisitor, type VisitorVariables } from './nginx-visitor.js';
 import { PAGES } from './pages.js';
@@ -39,13 +40,14 @@ export function renderFrontNginx(
   const visitor = renderVisitor(proxies);
   const names = sites.flatMap((site) => site.domains.map((domain) => ({ site, domain })));
   const before = [
-    ...head(places, names.length, visitor),
+    ...head(places, names.length + countRedirects(sites), visitor),
     'map $host $directorate_site {',
     '  hostnames;',
     '  default "";',
   ];
   const challenges = renderChallenges(serviceDomains === undefined ? sites : [...sites, serviceDomains]);
   const autoconfig = renderMailAutoconfig(sites);
+  const redirects = renderRedirects(sites, visitor.scheme);
   const routing = renderRouting(sites, places, visitor);
   const text = [
     ...before,
@@ -61,12 +63,13 @@ export function renderFrontNginx(
     ...challenges.maps,
     ...autoconfig.maps,
     ...visitor.lines,
+    ...redirects.maps,
     ...routing.maps,
     ...server(
       places,
       visitor,
       [...renderListeners(places, proxies), ...challenges.rule, ...autoconfig.rule],
-      routing.rule,
+      [...redirects.rule, ...routing.rule],
     ),
     '}',
     '',

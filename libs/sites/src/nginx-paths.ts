@@ -28,14 +28,24 @@ export const REFUSE_CLOSED = `if ($directorate_closed) {
 /** Keeps a site that hangs from using up the connections of nginx. The limit is above the most PHP workers of a site. */
 export const LIMIT_REQUESTS = 'limit_conn directorate_requests 600;';
 
+/** Ends a location by treating the path as one without a file. Unlike a rewrite, a named location keeps the path. */
+export const GO_TO_MISSING = `error_page 418 = @directorate_missing;
+    recursive_error_pages on;
+    return 418;`;
+
 /** The locations for paths that are closed, and for paths that match no file. */
 export const PATH_LOCATIONS = `location = /.directorate-closed {
     internal;
     return 403;
   }
   location @directorate_missing {
-    if ($directorate_site !~ " (php|paused) ") {
+    error_page 418 = @directorate_fallback;
+    recursive_error_pages on;
+    if ($directorate_fallback_page = none) {
       rewrite ^ /.directorate-none last;
+    }
+    if ($directorate_site !~ " (php|paused) ") {
+      return 418;
     }
     if (-e $directorate_multisite_file) {
       rewrite /wp-admin\\z $uri/ permanent;
@@ -50,7 +60,19 @@ export const PATH_LOCATIONS = `location = /.directorate-closed {
     if (-f $document_root$directorate_first_directory/index.php) {
       rewrite ^ $directorate_first_directory/index.php last;
     }
+    if ($directorate_fallback_page) {
+      return 418;
+    }
+    if ($uri = /index.php) {
+      rewrite ^ /.directorate-none last;
+    }
     rewrite ^ /index.php last;
+  }
+  location @directorate_fallback {
+    if (-f $directorate_fallback_file) {
+      rewrite ^ $directorate_fallback_page last;
+    }
+    rewrite ^ /.directorate-none last;
   }`;
 
 /** A map is volatile if it depends on the path, because the path changes while nginx handles a request. */

@@ -7,9 +7,13 @@ const page = (title: string, text: string): string =>
   '<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">' +
   `<meta name="robots" content="noindex"><title>${title}</title><style>${STYLE}</style><h1>${title}</h1><p>${text}</p></html>`;
 
-/** The pages that visitors see when a site cannot be served. */
+/** The pages that visitors see when a site cannot be served, or has nothing to show. */
 export const PAGES = {
   unknown: page('No such site', 'There is no site with this name here. Please check the address.'),
+  placeholder: page(
+    'Nothing here yet',
+    'This site works, but it has no start page. Its owner can upload an index.html or index.php.',
+  ),
   suspended: page('This site is suspended', 'It is switched off for now. Its owner can ask the hosting provider why.'),
   unavailable: page('Back in a moment', 'This site cannot be shown right now. Please try again in a minute.'),
 } as const;

@@ -30,6 +30,13 @@ const site = (user: string, part: Partial<WebSite> = {}): WebSite => ({
   redirect: false,
   ...part,
 });
+const REDIRECT = { target: '/new?a#b', status: 301, keepsPath: true, keepsQuery: true } as const;
+/** Rules that differ for each site. */
+const rulesOf = (user: string, path = `/${user}`): Partial<WebSite> => ({
+  requestSettings: { canonicalHost: `${user}.example.org`, indexOrder: 'php-first', notFoundPage: `/${user}.html` },
+  redirects: [false, true].map((isPrefix) => ({ ...REDIRECT, path, isPrefix })),
+  protectedDirectories: [{ path, user: 'ada', passwordHash: '' }],
+});
 const renderBoth = (sites: readonly WebSite[]): string =>
   renderFrontNginx(sites, places).text + renderStoreNginx(sites[0]?.store ?? '', sites, places);
 const pool = (user: string): PhpPool => ({ user, uid: 30_000, program: '/usr/sbin/php-fpm', workers: 4, settings: {} });
@@ -130,6 +137,21 @@ describe('configuration files of sites', () => {
     expect(written).toBeGreaterThan(20);
   }, 60_000);
 
+  it('keep the path of a rule within its value', () => {
+    const shapeWith = (path: string): unknown => shape(readNginx(renderBoth([site('u', rulesOf('u', path))])));
+    const expected = shapeWith('/a');
+    for (const name of fc.sample(typed, { seed: 8, numRuns: 200 }))
+      expect(shapeWith(`/a${name.replaceAll(/[/\p{Cc}]/gu, '')}`), name).toEqual(expected);
+  }, 60_000);
+
+  it('have no more variables or patterns for the rules of many sites than for those of one', () => {
+    const countWork = (length: number): number[] => {
+      const text = renderBoth(Array.from({ length }, (_, n) => site(`u${n}`, rulesOf(`u${n}`))));
+      return [new Set(text.match(/\$\w+/g)).size, text.split('~').length];
+    };
+    expect(countWork(500)).toEqual(countWork(1));
+  });
+
   it.skipIf(!existsSync('/usr/sbin/nginx'))('are accepted by nginx, even with 10,000 sites', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'directorate-nginx-'));
     const here = {
@@ -142,7 +164,7 @@ describe('configuration files of sites', () => {
     };
     for (const name of ['log', 'stores', 'pages']) await mkdir(join(folder, name));
     const many = Array.from({ length: 10_000 }, (_, n) =>
-      site(`site-${n}`, { certificate: `C${n}`, usesPageCache: true }),
+      site(`site-${n}`, { certificate: `C${n}`, usesPageCache: true, ...rulesOf(`site-${n}`) }),
     );
     const longest = `${'a'.repeat(63)}.`.repeat(3);
     const odd = MODES.map((mode) => site(`is-${mode}`, { mode, domains: [`*.${mode}.org`, `${longest}${mode}.org`] }));

@@ -1,4 +1,4 @@
-import type { PhpSettings } from '#libs/contracts';
+import type { PhpSettings, ServedSite } from '#libs/contracts';
 import type { AccessRules } from './htaccess/rules.js';
 
 /**
@@ -10,8 +10,11 @@ export type SiteMode = 'static' | 'php' | 'paused' | 'suspended' | 'unavailable'
 /** `awaited`: the store does not answer, but is expected back soon, so requests wait for it. */
 export type StoreState = 'working' | 'awaited' | 'failed';
 
+/** What a site's owner has set about its requests. */
+type RequestRules = Readonly<Pick<ServedSite, 'requestSettings' | 'redirects' | 'protectedDirectories'>>;
+
 /** A site as it appears in the nginx configuration. */
-export interface WebSite {
+export interface WebSite extends RequestRules {
   readonly user: string;
   readonly domains: readonly string[];
   readonly mode: SiteMode;
@@ -40,7 +43,7 @@ export interface WebSite {
 }
 
 /** A site's own Apache, which runs as the site's user and applies its `.htaccess` files. */
-export interface SiteApache {
+export interface SiteApache extends Omit<RequestRules, 'redirects'> {
   readonly user: string;
   readonly uid: number;
   /** The absolute path of Apache. */

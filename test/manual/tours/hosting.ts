@@ -53,6 +53,7 @@ export const SITES: Tour = {
         directorate sites update blog --domains former-blog.example --wait`,
     },
     { page: 'php.md', sections: ['What .htaccess denies', 'Use Apache'] },
+    { page: 'requests.md', before: 'directorate sites update shop --domains shop.example --wait' },
   ],
 };
 

@@ -216,7 +216,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
       const answer = await upload('blog.example', method, path).end();
       expect(answer).toMatchObject({ status: 200, body: `${method} ${path} abcdef` });
     }
-    expect((await upload('shop.example', method, '/style.css').end()).status).toBe(405);
+    expect((await upload('shop.example', method, '/style.css').end()).status).toBe(method === 'POST' ? 200 : 405);
     expect((await get('plain.example', '/nothing', true)).status).toBe(404);
   });
 
@@ -242,7 +242,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     } finally {
       for (const home of homes) await rename(`${home}.aside`, home);
     }
-    expect(await statuses()).toEqual([200, 404, 404, 200, 200, 200, 404]);
+    expect(await statuses()).toEqual([200, 404, 404, 200, 200, 200, 200]);
   });
 
   it('caches open files only for sites that enable it, with the same responses', async () => {

@@ -13,6 +13,7 @@ import { messageOf } from '#libs/errors';
 import type { Accounts, SitePort } from '#libs/host';
 import {
   pagesDirectoryOf,
+  passwordsDirectoryOf,
   poolsDirectoryOf,
   storeLinksOf,
   storeSocketsOf,
@@ -39,6 +40,7 @@ import { describeMissingProgram, findPhpProgram, lacksPhp } from './php/php-vers
 import { ResourceLimits } from './php/resource-limits.js';
 import { PhpSocketLinks } from './php-socket-links.js';
 import { ProxyPorts } from './proxy-ports.js';
+import { PasswordFiles } from './requests/password-files.js';
 import { Sandboxes } from './sandbox/sandboxes.js';
 import { planSites, type PlannedStep, type SitePlan } from './site-plan.js';
 import type { SiteRecords } from './site-records.js';
@@ -115,6 +117,7 @@ export class SitesPart implements MachinePart {
   readonly name = 'sites';
   readonly sandboxes: Sandboxes;
   private readonly certificates: CertificateFiles;
+  private readonly passwords: PasswordFiles;
   private readonly health: HealthFile;
   private readonly peers: PeerHealth;
   private readonly steps: SiteSteps;
@@ -142,6 +145,7 @@ export class SitesPart implements MachinePart {
   constructor(private readonly options: SitesPartOptions) {
     const { port, records, servers, places, clock } = options;
     this.certificates = new CertificateFiles(port, `${places.run}/tls`);
+    this.passwords = new PasswordFiles(port, passwordsDirectoryOf(places));
     this.health = new HealthFile(port, `${places.run}/health`);
     this.peers = new PeerHealth(Number(places.http[0]?.split(':').at(-1)));
     this.steps = new SiteSteps(port, records, clock);
@@ -301,6 +305,7 @@ export class SitesPart implements MachinePart {
     await this.refreshCache([...plan.movedTo].filter(([store]) => !troubles.has(store)));
     const faults = new Map([...homeless, ...plan.faults, ...(await this.steps.applyAll(plan.links, steps))]);
     const certificateFaults = await this.certificates.sync(served, group);
+    await this.passwords.sync(served, group);
     const readable = reachable.filter(({ id, state }) => state === 'active' && !faults.has(id));
     await this.htaccess.setSites(served, readable);
     if (served.some(({ usesApache }) => usesApache === true)) await this.apacheSecrets.prepare();
@@ -493,6 +498,7 @@ export class SitesPart implements MachinePart {
       await this.endWriters([], [...this.made().values()]);
       await this.steps.applyAll((await this.plan([], await port.accounts())).removals, steps);
       await this.certificates.clear();
+      await this.passwords.sync([], undefined);
       await this.pools.keep(new Set());
       await this.sandboxes.clear();
       await this.limits.apply([]);

@@ -73,6 +73,9 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
       ...(accessRules === undefined ? {} : { accessRules }),
       ...(apache === null ? {} : { apache }),
       ...planMailClients(site, circumstances),
+      requestSettings: site.requestSettings,
+      redirects: site.redirects,
+      protectedDirectories: site.protectedDirectories,
     });
     // A site keeps its PHP pool while it is paused or its store is unavailable, so that the requests that wait for
     // it are not lost.
@@ -106,11 +109,11 @@ const planMailClients = (
 function planApache(site: ServedSite, { apacheOf }: SiteCircumstances): SiteApache | null {
   const apache = apacheOf(site);
   if (apache === null) return null;
-  const { user, uid, php, documentRoot } = site;
+  const { user, uid, php, documentRoot, requestSettings, protectedDirectories } = site;
   const { processes, phpWorkers } = limitsOf(site);
   // Threads count against the limit on processes, twice while Apache is replaced.
   const threads = Math.min(phpWorkers * 2, Math.ceil(processes / 8));
-  return { ...apache, user, uid, threads, hasPhp: php, documentRoot };
+  return { ...apache, user, uid, threads, hasPhp: php, documentRoot, requestSettings, protectedDirectories };
 }
 
 function modeOf(site: ServedSite, { faults, phpProgramOf }: SiteCircumstances): SiteMode {

@@ -54,6 +54,7 @@ const site = (name: string, change: Partial<SiteEntity> = {}): SiteEntity =>
     redirectsToHttps: false,
     documentRoot: '',
     usesApache: false,
+    requestSettings: {},
     phpSettings: {},
     limits: {},
     state: 'active',

@@ -1,0 +1,40 @@
+/** Common types of `/etc/mime.types` that nginx's own list lacks. Browsers would offer these files as downloads. */
+const TYPES: Readonly<Record<string, string>> = {
+  'application/epub+zip': 'epub',
+  'application/geo+json': 'geojson',
+  'application/gpx+xml': 'gpx',
+  'application/ld+json': 'jsonld',
+  'application/manifest+json': 'webmanifest',
+  'application/dash+xml': 'mpd',
+  'application/rdf+xml': 'rdf',
+  'application/vnd.android.package-archive': 'apk',
+  'application/x-gzip': 'gz tgz',
+  'application/x-tar': 'tar',
+  'application/xslt+xml': 'xsl xslt',
+  'audio/aac': 'aac',
+  'audio/flac': 'flac',
+  'audio/mpegurl': 'm3u',
+  'audio/ogg': 'oga opus',
+  'audio/x-wav': 'wav',
+  'font/otf': 'otf',
+  'font/ttf': 'ttf',
+  'image/apng': 'apng',
+  'image/heic': 'heic',
+  'image/jpeg': 'jfif jpe',
+  'image/jxl': 'jxl',
+  'model/gltf+json': 'gltf',
+  'model/gltf-binary': 'glb',
+  'text/calendar': 'ics',
+  'text/csv': 'csv',
+  'text/javascript': 'mjs',
+  'text/markdown': 'md',
+  'text/plain': 'srt text',
+  'text/vcard': 'vcf',
+  'text/vtt': 'vtt',
+  'video/ogg': 'ogv',
+  'video/x-matroska': 'mkv',
+};
+
+export const MORE_MEDIA_TYPES = `types {\n${Object.entries(TYPES)
+  .map(([type, extensions]) => `  ${type} ${extensions};\n`)
+  .join('')}}`;
