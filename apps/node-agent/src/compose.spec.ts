@@ -125,6 +125,7 @@ it('reconciles forwarding before addresses, data before roles, and writers befor
     'service watches',
     'IPVS table',
     'packet marks',
+    'packet filter of the sites',
     'network',
     'hairpin rules',
     'health checks',

@@ -42,6 +42,7 @@ import { siteImportsFeature } from './site-imports/site-imports.feature.js';
 import { backupsFeature } from './sites/backups/backups.feature.js';
 import { cronFeature } from './sites/cron/cron.feature.js';
 import { siteLogsFeature } from './sites/logs/site-logs.feature.js';
+import { phpUpkeepFeature } from './sites/php/php-upkeep.feature.js';
 import { sitesFeature } from './sites/sites.feature.js';
 import { uploadsFeature } from './sites/uploads/uploads.feature.js';
 import { wordpressFeature } from './sites/wordpress/wordpress.feature.js';
@@ -105,6 +106,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     httpsFeature(),
     sites,
     siteLogs,
+    phpUpkeepFeature(context, storage.exports.states, sites.exports),
     cronFeature(context, storage.exports.states, sites.exports),
     backups,
     recoveryFeature(context, storage.exports, databases.exports),

@@ -19,6 +19,7 @@ export const MACHINE_PARTS = [
   'uploads',
   'challenges',
   'databases',
+  'site-ports',
   'sites',
   'sms',
   'dns',

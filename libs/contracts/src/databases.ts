@@ -14,21 +14,6 @@ export const DATABASE_RUN_DIRECTORY = '/run/directorate-db';
 export const databaseSocketPath = (serviceId: string, runDirectory = DATABASE_RUN_DIRECTORY): string =>
   `${runDirectory}/${serviceId}/mysqld.sock`;
 
-/**
- * Makes `localhost` mean a database service for the PHP and MariaDB clients that a shell command line starts. Their
- * settings are next to the socket. MYSQL_UNIX_PORT would not do, because Debian's own settings override it.
- */
-export function withDatabaseSocket(
-  command: string,
-  serviceId: string | undefined,
-  runDirectory = DATABASE_RUN_DIRECTORY,
-): string {
-  const settings = `${runDirectory}/${serviceId}`;
-  return serviceId === undefined
-    ? command
-    : `export PHP_INI_SCAN_DIR="$PHP_INI_SCAN_DIR:${settings}" MARIADB_HOME=${settings}; ${command}`;
-}
-
 const RESERVED = new RegExp(
   `^(${OWN_SQL_PREFIX}.*|mysql|sys|information_schema|performance_schema|root|public|none|debian-sys-maint)$`,
   'i',

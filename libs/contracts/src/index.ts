@@ -17,6 +17,7 @@ export * from './backup-verification.js';
 export * from './check-transport.js';
 export * from './pool.js';
 export * from './database-standby.js';
+export type { ClusterPortsSection } from './cluster-ports.js';
 export * from './databases.js';
 export * from './director-settings.js';
 export * from './failover.js';

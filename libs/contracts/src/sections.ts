@@ -3,6 +3,7 @@ import { addressProvider } from './address-providers.js';
 import { backupDestinationSection } from './backup-destination.js';
 import { backupSchedule } from './backups.js';
 import { challengesSection } from './challenges.js';
+import { clusterPortsSection } from './cluster-ports.js';
 import { databaseServer, databaseSocket } from './databases.js';
 import { dnsSection } from './dns.js';
 import { failoverSection } from './failover.js';
@@ -61,6 +62,8 @@ export const documentSections = z.object({
   recoveries: z.array(recoveryOrder).max(128).optional(),
   /** The sites that this node serves. */
   sites: sitesSection.optional(),
+  /** The addresses and ports that this node's sites must not reach. */
+  clusterPorts: clusterPortsSection.optional(),
   /** The public addresses that this node sends to FTPS clients, and that its sites reach without the router. */
   nat: natSection.optional(),
   /** The proxies in front of the sites. */
@@ -126,6 +129,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   backupDestination: 'backup destination',
   recoveries: 'recovery of lost data',
   sites: 'sites',
+  clusterPorts: 'internal ports that are closed to sites',
   nat: 'public addresses behind NAT',
   trustedProxies: 'trusted proxies',
   copies: 'site moves',

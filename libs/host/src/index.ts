@@ -35,7 +35,7 @@ export {
   type BackgroundStart,
   readProcessState,
 } from './processes/background-processes.js';
-export { hasWaitingClient, type ProcessActivity, readActivity } from './processes/process-activity.js';
+export { type ProcessActivity, readActivity } from './processes/process-activity.js';
 export { simulateInstall } from './system/simulate-install.js';
 export { portHolders } from './sites/port-holders.js';
 export { createProbeTools } from './checks/probe-tools.js';
@@ -63,7 +63,10 @@ export {
   MAIL_SUBMITTER_SCRIPT,
   SENDMAIL_SCRIPT,
 } from './sites/mail-submitter.js';
-export { type CgroupCounters, type CgroupLimits, type CgroupPort, inCgroups } from './sites/site-cgroups.js';
+export { type CgroupCounters, type CgroupLimits, type CgroupPort } from './sites/site-cgroups.js';
+export { CLEAN_SESSIONS_SCRIPT } from './sites/clean-sessions.js';
+export { DATABASE_FORWARDER_SCRIPT } from './sites/database-forwarder.js';
+export { endSiteListeners } from './sites/site-listeners.js';
 export { REMOVE_MAILDIR_TWINS_SCRIPT } from './sites/maildir-twins.js';
 export { type FoundHtaccessFiles, readHtaccessFiles } from './sites/htaccess-files.js';
 export { PREPEND_SCRIPT, SCAN_PAGES_SCRIPT } from './sites/page-scripts.js';

@@ -24,6 +24,14 @@ export const apacheAddressOf = (uid: number): string => `127.91.${uid >> 8}.${ui
 /** Nobody verifies this certificate. Apache needs one, because only a TLS connection turns `%{HTTPS}` on. */
 export const apacheCertificateOf = ({ run }: WebPlaces): string => `${run}/apache.pem`;
 
+/** Renders an expression that is true if a directory on the way from `home` to `root` is a symbolic link. */
+const renderHasLinks = (home: string, root: string): string =>
+  root
+    .slice(home.length + 1)
+    .split('/')
+    .map((_name, index, names) => `-L '${home}/${names.slice(0, index + 1).join('/')}'`)
+    .join(' || ');
+
 /** Renders the configuration of one site's Apache. The launcher starts it as the site's user, with the log open. */
 export function renderApache(site: SiteApache, places: WebPlaces): string {
   const [user, address] = [word(site.user), apacheAddressOf(site.uid)];
@@ -72,6 +80,8 @@ DocumentRoot ${root}
 RemoteIPHeader ${APACHE_HEADERS.client}
 RemoteIPInternalProxy 127.0.0.0/8
 ProxyFCGISetEnvIf true !HTTP_X_DIRECTORATE_KEY
+# Apache passes links in the document root on to PHP, which would keep running the old release after a deployment.
+ProxyFCGISetEnvIf "${renderHasLinks(home, root)}" PHP_VALUE "opcache.revalidate_path=1"
 <Directory />
   AllowOverride None
   Require all denied

@@ -34,6 +34,7 @@ export {
   WEB_RUN_DIRECTORY,
   WEB_USER,
   type PhpPool,
+  type PhpSurroundings,
   type SiteApache,
   type SiteMode,
   type StoreState,

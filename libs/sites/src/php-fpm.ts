@@ -1,3 +1,4 @@
+import { PURGE_FILE_VARIABLE } from './page-cache.js';
 import { DEFAULT_UPLOAD_MEGABYTES, type PhpPool, type WebPlaces } from './site.js';
 import { word } from './word.js';
 
@@ -30,11 +31,7 @@ export function renderPhpFpm(pool: PhpPool, places: WebPlaces): string {
   const { user, workers, settings } = pool;
   const home = `${word(places.www)}/${word(user)}`;
   const uploadMegabytes = settings.uploadLimitMegabytes ?? DEFAULT_UPLOAD_MEGABYTES;
-  // Without open_basedir, PHP caches resolved paths. A short lifetime lets it notice a deployment that changes a link.
-  const paths =
-    settings.openBasedir === false
-      ? 'php_admin_value[realpath_cache_ttl] = 2'
-      : `php_admin_value[open_basedir] = ${home}/:/usr/share/php/`;
+  const variables = Object.entries(pool.variables ?? {}).map(([name, value]) => `env[${name}] = "${value}"\n`);
   return `; Written by directorate-agent; what is changed here is overwritten.
 [global]
 error_log = /dev/null
@@ -51,24 +48,38 @@ pm.max_children = ${workers}
 pm.process_idle_timeout = 10s
 pm.max_requests = 1000
 request_terminate_timeout = ${REQUEST_SECONDS}s
-; PHP's errors go to the site's own log, and not to the error log of nginx, which all sites share.
+${renderLateTimeout(pool)}; PHP's errors go to the site's own log, and not to the error log of nginx, which all sites share.
 catch_workers_output = yes
 php_admin_flag[fastcgi.logging] = off
 env[PATH] = /usr/local/bin:/usr/bin:/bin
 env[TMPDIR] = ${home}/tmp
-; The same path leads to other files when a site has moved to another store.
-php_admin_value[opcache.revalidate_path] = 1
-${paths}
+${variables.join('')}${renderPathSettings(pool, home)}
 php_admin_value[sys_temp_dir] = ${home}/tmp
 php_admin_value[upload_tmp_dir] = ${home}/tmp
 php_admin_value[session.save_path] = ${home}/tmp
 ; A .user.ini may lower this. post_max_size stays the ceiling of every upload.
 php_value[upload_max_filesize] = ${uploadMegabytes}M
 php_admin_value[post_max_size] = ${uploadMegabytes}M
-; Debian leaves the removal of old sessions to a cron job that knows only the paths in php.ini.
-php_value[session.gc_probability] = 1
+; The agent removes old session files, so that no visitor waits for that. Only PHP can remove sessions from a database.
+php_value[session.gc_probability] = ${pool.hasSessionFiles === true ? 0 : 1}
 php_value[session.gc_divisor] = 100
 ${renderChosenSettings(pool)}${renderDatabaseSocket(pool.databaseSocket)}${renderMailSettings(pool, places)}`;
+}
+
+/** Without this, a script could keep its worker for ever after `fastcgi_finish_request()`. PHP before 7.3 refuses it. */
+const renderLateTimeout = ({ program }: PhpPool): string =>
+  /php-fpm(5\.\d|7\.[0-2])$/.test(program) ? '' : 'request_terminate_timeout_track_finished = yes\n';
+
+function renderPathSettings({ settings, isSandboxed, cachesLinks, variables }: PhpPool, home: string): string {
+  // With this setting, PHP opens every script on every request, which is most of a page's NFS traffic.
+  const links = `php_admin_value[opcache.revalidate_path] = ${cachesLinks === true ? 0 : 1}`;
+  const allowed = [`${home}/`, '/usr/share/php/', variables?.[PURGE_FILE_VARIABLE]].filter(
+    (path) => path !== undefined,
+  );
+  // Without open_basedir, PHP caches resolved paths. A short lifetime lets it notice a deployment that changes a link.
+  return (settings.openBasedir ?? isSandboxed !== true)
+    ? `${links}\nphp_admin_value[open_basedir] = ${allowed.join(':')}`
+    : `${links}\nphp_admin_value[realpath_cache_ttl] = 2`;
 }
 
 /** These are defaults, which the site's own `.user.ini` and `ini_set()` can override. */

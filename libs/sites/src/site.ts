@@ -56,8 +56,20 @@ export interface SiteApache extends Omit<RequestRules, 'redirects'> {
   readonly documentRoot?: string | undefined;
 }
 
+/** What a site's PHP settings depend on in its sandbox and on its store. */
+export interface PhpSurroundings {
+  /** Without a sandbox, `open_basedir` is on unless the site's settings turn it off. */
+  readonly isSandboxed?: boolean;
+  /** If true, PHP finds a compiled script by its path, without following the links in that path again. */
+  readonly cachesLinks?: boolean;
+  /** Environment variables for the site's scripts. */
+  readonly variables?: Readonly<Record<string, string>>;
+  /** If true, the site keeps its sessions in files, which the agent removes when they expire. */
+  readonly hasSessionFiles?: boolean;
+}
+
 /** A site's PHP-FPM master and its workers, which run as the site's user. */
-export interface PhpPool {
+export interface PhpPool extends PhpSurroundings {
   /** The Unix socket that `localhost` means for the site's database connections. */
   readonly databaseSocket?: string;
   readonly user: string;

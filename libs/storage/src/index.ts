@@ -44,6 +44,7 @@ export { planStoreServer, type StoreServerAim, type StoreServerPlan } from './pl
 export {
   describeMountStep,
   freshMount,
+  cachesAttributesLong,
   nfsOptions,
   nfsSource,
   planMounts,

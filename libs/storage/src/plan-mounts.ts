@@ -92,10 +92,15 @@ function isMountOf(source: MountedStore['source'], mount: Mount, kept: Mount | u
 
 /**
  * The options for mount.nfs(8). With `hard`, a writer waits and loses nothing. With `lookupcache=pos`, all nodes see a
- * new file immediately. `retry=0` leaves retries to the caller.
+ * new file immediately, and with `actimeo=1` a changed one within a second, also if they only check its modification
+ * time, as PHP does. `retry=0` leaves retries to the caller.
  */
 export const nfsOptions = (version: NfsSource['version']): string =>
-  `vers=${version},hard,noatime,nosuid,nodev,lookupcache=pos,retry=0`;
+  `vers=${version},hard,noatime,nosuid,nodev,lookupcache=pos,actimeo=1,retry=0`;
+
+/** Whether this is an NFS mount without `actimeo=1`, as release 0.3 made them. The option cannot be changed in place. */
+export const cachesAttributesLong = ({ type, options }: Mount): boolean =>
+  /^nfs4?$/.test(type) && !['acregmax=1', 'acdirmax=1'].every((option) => options.includes(option));
 
 /**
  * Returns the mount(8) arguments for a second mount on top of an NFS mount, which bypasses this node's cache of it.

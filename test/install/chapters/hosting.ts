@@ -49,7 +49,7 @@ async function setUp({ manager, nodes: [node, other] }: Installation): Promise<v
   await follow(node, 'user-guide.md', 'apt install nfs-kernel-server');
   await follow(node, 'user-guide.md', 'apt install nginx-light');
   await follow(node, 'databases.md', 'apt install mariadb-server');
-  await follow(node, 'databases.md', 'apt install socat');
+  await follow(node, 'databases.md', 'apt install php-mysql');
   await follow(node, 'mail.md', 'apt install msmtp');
   await follow(node, 'backup.md', 'apt install');
   await node.run('mkdir /backups && echo DIRECTORATE_AGENT_BACKUP_TO=/backups >>/etc/default/directorate-agent');

@@ -4,7 +4,7 @@ import { isIPv6 } from 'node:net';
 import { dirname, join } from 'node:path';
 import { DATABASE_RUN_DIRECTORY, type DatabaseSocket, databaseSocketPath } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { BackgroundProcesses, hasWaitingClient, missingPackagesOf, ProcessTree, writeWhole } from '#libs/host';
+import { BackgroundProcesses, DATABASE_FORWARDER_SCRIPT, writeWhole } from '#libs/host';
 import type { Failure } from '../machine-state/part.js';
 import {
   createDaemonHome,
@@ -28,17 +28,17 @@ export interface SocketsContext {
 }
 
 const STOP_SECONDS = 2;
-const MOST_CONNECTIONS = 2000;
-/** An older forwarder may stop after its successor has started, and must then leave the new socket in place. */
-const LISTEN_OPTIONS = `fork,unlink-early,unlink-close=0,mode=666,backlog=1024,max-children=${MOST_CONNECTIONS},su=nobody`;
-/** Without keepalives, a request that was waiting for a writer when its node died would wait until PHP ends it. */
-const CONNECT_OPTIONS = 'nodelay,connect-timeout=10,keepalive,keepidle=3,keepintvl=1,keepcnt=10';
+/** How long the forwarder of an earlier release keeps its open connections. A PHP request ends sooner. */
+const OVERLAP_MS = 360_000;
+const SCRIPT = 'forwarder.pl';
 
 /** Forwards a Unix socket to each database service, so that `localhost` works for sites on every app server. */
 export class DatabaseSockets {
   private readonly directory: StateDirectory;
   private readonly home: DaemonHome;
   private readonly prepared = new Set<string>();
+  /** When the forwarders of this release were first started. */
+  private startedAtMs: number | undefined;
   private forwarders = new Map<string, Daemon>();
 
   constructor(private readonly context: SocketsContext) {
@@ -55,22 +55,23 @@ export class DatabaseSockets {
   async reconcile(sockets: readonly DatabaseSocket[]): Promise<Failure[]> {
     if (sockets.length === 0 && this.home.records.names().length === 0) return [];
     const concerns = sockets.map(({ serviceId }) => serviceId);
-    if (sockets.length > 0 && (await missingPackagesOf({ socat: 'socat' })).length > 0) {
-      const message = 'Sites cannot reach their databases, because a package is missing: apt install socat';
-      return [{ subject: 'database sockets', message, concerns }];
-    }
+    const routes: string[] = [];
     const forwarders = new Map<string, Daemon>();
     for (const socket of sockets) {
       const path = databaseSocketPath(socket.serviceId, this.context.runDirectory ?? DATABASE_RUN_DIRECTORY);
       if (!this.prepared.has(path)) await this.prepare(path);
-      const definition = defineForwarder(path, socket);
+      const definition = defineForwarder(this.directory.pathOf(SCRIPT), path, socket);
+      routes.push(nameRoute(path, socket));
       forwarders.set(definition.name, this.forwarders.get(definition.name) ?? new Daemon(this.home, definition));
     }
     this.forwarders = forwarders;
     const failures: Failure[] = [];
     for (const forwarder of forwarders.values()) failures.push(...(await forwarder.run()));
+    const nowMs = this.context.clock.monotonicMs();
+    const isOverlapping = nowMs - (this.startedAtMs ??= nowMs) < OVERLAP_MS;
     // An earlier agent may have started these, so only their names are known.
     for (const name of this.home.records.names().filter((recorded) => !forwarders.has(recorded))) {
+      if (isOverlapping && routes.some((route) => name.startsWith(route))) continue;
       await new SupervisedProgram(name, this.home)
         .disable(STOP_SECONDS)
         .catch((error: unknown) => failures.push({ subject: `service ${name}`, message: messageOf(error) }));
@@ -78,10 +79,11 @@ export class DatabaseSockets {
     return failures.map((failure) => ({ ...failure, concerns }));
   }
 
-  /** The settings files next to the socket are for the command line programs that cron jobs run. */
+  /** The settings files next to the socket are for the command line programs of sites on a node without sandboxes. */
   private async prepare(path: string): Promise<void> {
     const directory = dirname(path);
     await this.directory.prepare();
+    await this.directory.write(SCRIPT, DATABASE_FORWARDER_SCRIPT);
     await mkdir(directory, { recursive: true });
     for (const one of [dirname(directory), directory]) await chmod(one, 0o755);
     const settings = `mysqli.default_socket = ${path}\npdo_mysql.default_socket = ${path}\n`;
@@ -91,33 +93,18 @@ export class DatabaseSockets {
   }
 }
 
-/** The name depends on the arguments, so that a change of the target replaces the process. */
-function defineForwarder(path: string, { host, port }: DatabaseSocket): DaemonDefinition {
+const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 8);
+
+/** Names the forwarders of all releases for this socket and target. A change of the target replaces the process. */
+function nameRoute(path: string, { host, port }: DatabaseSocket): string {
   const target = isIPv6(host) ? `TCP6:[${host}]:${port}` : `TCP:${host}:${port}`;
-  // Nothing is logged, because any site could fill the log by opening and dropping connections.
-  const args = [
-    '-lf',
-    '/dev/null',
-    '-b',
-    '65536',
-    `UNIX-LISTEN:${path},${LISTEN_OPTIONS}`,
-    `${target},${CONNECT_OPTIONS}`,
-  ];
-  const name = `database-socket-${createHash('sha256').update(`${path} ${target}`).digest('hex').slice(0, 8)}`;
-  const askLoop = askMainLoop();
-  return {
-    name,
-    command: () => ({ argv: ['/usr/bin/socat', ...args] }),
-    stopTimeoutSeconds: STOP_SECONDS,
-    probe: {
-      ...CHEAP_RESTART,
-      excusedBy: 'main',
-      // A test connection would reach the database, and MySQL blocks a host that keeps connecting without a login.
-      ask: async (timeout, process) => {
-        if ((await askLoop(timeout, process)) === 'answered' || !(await hasWaitingClient(path))) return 'answered';
-        const isFull = (await (await ProcessTree.find(process)).pids()).length > MOST_CONNECTIONS;
-        return isFull ? 'excused' : 'silent';
-      },
-    },
-  };
+  return `database-socket-${digestOf(`${path} ${target}`)}`;
 }
+
+const defineForwarder = (script: string, path: string, socket: DatabaseSocket): DaemonDefinition => ({
+  name: `${nameRoute(path, socket)}-${digestOf(DATABASE_FORWARDER_SCRIPT)}`,
+  command: () => ({ argv: ['/usr/bin/perl', script, path, socket.host, String(socket.port)] }),
+  stopTimeoutSeconds: STOP_SECONDS,
+  // A test connection would reach the database, and MySQL blocks a host that keeps connecting without a login.
+  probe: { ...CHEAP_RESTART, excusedBy: 'main', ask: askMainLoop() },
+});

@@ -39,7 +39,7 @@ export function databasesFeature(context: FeatureContext, { backups }: Databases
       'database.guard-import': (order) => transfers.guard(order),
     },
     programs: () => part.programs(),
-    packages: ({ databaseServers = [], databaseSockets = [] }) => ({
+    packages: ({ databaseServers = [] }) => ({
       ...neededIf(databaseServers.length > 0, CLIENT),
       ...neededIf(
         databaseServers.some(({ external }) => external === null),
@@ -49,7 +49,6 @@ export function databasesFeature(context: FeatureContext, { backups }: Databases
         databaseServers.some(({ pair }) => pair !== null),
         PAIR,
       ),
-      ...neededIf(databaseSockets.length > 0, { socat: 'socat' }),
     }),
     packageSets: { database: () => DATABASE_NEEDS, 'database-pair': () => PAIR },
     // Version 10.11.18 also enables the socket, which starts the service for anyone who connects to port 3306.

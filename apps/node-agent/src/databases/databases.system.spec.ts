@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { type DatabaseServer, observedDatabaseServer, withDatabaseSocket } from '#libs/contracts';
+import { type DatabaseServer, observedDatabaseServer } from '#libs/contracts';
 import { suspend } from '#libs/testing';
 import { systemClock } from '../shared/clock.js';
 import { withSql } from './server/sql.js';
@@ -47,13 +47,19 @@ describe('a database service on one node', { timeout: 120_000 }, () => {
     expect([sizeOf('my_shop'), sizeOf('myxshop')]).toEqual([65_536, 0]);
   });
 
-  it('is localhost for mysqli, PDO and the mariadb client in a cron job', async () => {
+  it('is localhost for mysqli, PDO and the mariadb client on a node without sandboxes', async () => {
     const script = `echo (new mysqli('localhost', 'anna', $argv[1], 'my_shop'))->query('SELECT item FROM orders')->fetch_row()[0],
       (new PDO('mysql:host=localhost;dbname=my_shop', 'anna', $argv[1]))->query('SELECT item FROM orders')->fetchColumn();`;
     const job = `php -r "$SCRIPT" "$MYSQL_PWD" && mariadb -h localhost -u anna -N -e 'SELECT item FROM my_shop.orders'`;
-    const command = withDatabaseSocket(job, base.id, join(node.directory, 'run'));
-    const env = { PATH: '/usr/bin', SCRIPT: script, MYSQL_PWD: PASSWORD };
-    const { stdout } = await run('/bin/sh', ['-c', command], { uid: 65_534, gid: 65_534, cwd: '/', env });
+    const settings = join(node.directory, 'run', base.id);
+    const env = {
+      PATH: '/usr/bin',
+      SCRIPT: script,
+      MYSQL_PWD: PASSWORD,
+      PHP_INI_SCAN_DIR: `:${settings}`,
+      MARIADB_HOME: settings,
+    };
+    const { stdout } = await run('/bin/sh', ['-c', job], { uid: 65_534, gid: 65_534, cwd: '/', env });
     expect(stdout).toBe('teateatea\n');
   });
 

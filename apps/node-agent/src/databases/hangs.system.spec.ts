@@ -1,6 +1,8 @@
+import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFile } from 'node:fs/promises';
 import { connect, createServer, type Socket } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Connection, createConnection } from 'mysql2/promise';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
@@ -43,7 +45,7 @@ describe('the probes of a database service', { timeout: 180_000 }, () => {
     await expectServing();
   });
 
-  it('leave a forwarder alone that has reached its limit of connections', async () => {
+  it('leave a forwarder alone that refuses a user with too many connections, and serves the others', async () => {
     const sockets: Socket[] = [];
     const keep = (socket: Socket) => sockets.push(socket.on('error', () => undefined));
     const port = await freePort();
@@ -56,11 +58,15 @@ describe('the probes of a database service', { timeout: 180_000 }, () => {
     const forward = () => node.apply(service, [{ serviceId: service.id, host: '127.0.0.1', port }]);
     await forward();
     const path = databaseSocketPath(service.id, `${node.directory}/run`);
-    for (let count = 0; count < 2000; count++) {
+    for (let count = 0; count < 256; count++) {
       keep(connect(path));
       await once(target, 'connection');
     }
-    keep(connect(path));
+    await expect(readAsSite()).rejects.toThrow('Too many connections of this site');
+    const other = spawn('socat', ['-u', `UNIX-CONNECT:${path}`, '-'], { uid: 58_421, gid: 58_421, cwd: '/' });
+    const [accepted] = (await once(target, 'connection')) as [Socket];
+    accepted.end('x'.repeat(3_000_000));
+    expect(await text(other.stdout)).toHaveLength(3_000_000);
     expect(await survives(await forwarderPid(), 300, node.clock, forward)).toBe(true);
   });
 

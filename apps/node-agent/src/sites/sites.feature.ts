@@ -7,6 +7,7 @@ import type { FeatureContext } from '../context.js';
 import type { Feature } from '../feature.js';
 import type { Storage } from '../storage/compose-storage.js';
 import type { StoreStates } from '../storage/store-states.js';
+import { SitePortsPart } from './sandbox/site-ports.part.js';
 import { listNeedsOfSites, listUsualNeeds } from './site-packages.js';
 import { SiteRecords } from './site-records.js';
 import { SitesPart } from './sites.part.js';
@@ -37,6 +38,8 @@ export async function sitesFeature(context: FeatureContext, storage: Pick<Storag
       drain: [{ name: 'drain the sites', run: () => part.drain() }],
       stopServers: [{ name: 'stop nginx and PHP-FPM', run: stopServersOnce }],
     },
+    // The ports have to be free before the servers of other features start.
+    earlyParts: [new SitePortsPart({ ...context, commands: context.host.commands })],
     parts: [part],
     commands: { 'htaccess.examine': ({ siteId }) => part.examineHtaccess(siteId) },
     packages: async ({ sites }) => (sites === undefined ? {} : listNeedsOfSites(sites, await findNewestPhp())),
@@ -46,6 +49,8 @@ export async function sitesFeature(context: FeatureContext, storage: Pick<Storag
     exports: {
       cgroupFilesOf: (user: string) => part.cgroupFilesOf(user),
       inSandbox: (user: string, command: CommandLine) => part.sandboxes.wrap(user, command),
+      onSessionFiles: (siteId: string) => part.sandboxes.noteSessionFiles(siteId),
+      places: part.sandboxes.places,
       hasSandboxes: () => part.sandboxes.isAvailable,
       restartPhp: () => part.restartPhp(),
       drainAfterStoreMove: () => part.drainAfterStoreMove(context.document()),

@@ -460,10 +460,23 @@ describe(SitesPart.name, () => {
     await serve(one, two);
     processes.asked.length = 0;
     await serve(one, { ...two, limits: { memoryMegabytes: 512 } });
-    expect([...host.sites.limits]).toMatchObject([['two', { memoryMegabytes: 512, cpuPercent: 0, processes: 256 }]]);
+    expect([...host.sites.limits]).toMatchObject([
+      ['one', { memoryMegabytes: 2048 }],
+      ['two', { memoryMegabytes: 512, cpuPercent: 0, processes: 256 }],
+    ]);
     expect(processes.asked).toEqual([]);
     await serve(one);
-    expect(host.sites.limits.size).toBe(0);
+    expect([...host.sites.limits.keys()]).toEqual(['one']);
+  });
+
+  it('lets PHP cache links only on a mount that shows changes of other nodes at once', async () => {
+    const readSetting = () => /revalidate_path\] = (\d)/.exec(host.sites.shared.get('/run/web/pools/two.conf') ?? '')?.[1];
+    host.sites.longCachingMounts.add('/srv/stores/s1');
+    await serve({ ...two, cachesLinks: true });
+    expect(readSetting()).toBe('1');
+    host.sites.longCachingMounts.clear();
+    await serve({ ...two, cachesLinks: true });
+    expect(readSetting()).toBe('0');
   });
 
   it('serves sites on a host without cgroups, and reports that their limits are not enforced', async () => {

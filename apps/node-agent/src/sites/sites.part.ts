@@ -159,7 +159,7 @@ export class SitesPart implements MachinePart {
     this.htaccess = new HtaccessWatch({ port, directory, www: places.www, clock, log: options.log });
     this.apacheSecrets = new ApacheSecrets(port, places, options.ownCertificate);
     this.mail = new OutgoingMail(servers, port, places, clock);
-    this.pools = new PhpPools(port, places, (user) => this.cgroupFilesOf(user));
+    this.pools = new PhpPools(port, places, this.sandboxes);
     this.serving = new SiteServing(servers, this.pools, new PhpSocketLinks(port, places.run), places, clock);
     this.outside = new ExternalDirectories(port, options.storesFolder, options.log);
     this.proxyPorts = new ProxyPorts(port, places);
@@ -326,6 +326,7 @@ export class SitesPart implements MachinePart {
       mailHostName: mailRelay?.ownHostName,
       accessRulesOf: (id) => this.htaccess.rulesOf(id),
       phpProgramOf: (site) => findPhpProgram(programs, site),
+      sandboxOf: (site) => this.sandboxes.describeForPhp(site),
       hasCertificate: (id) => this.certificates.has(id),
       stateOfStore: (store) => (awaited.has(store) ? 'awaited' : troubles.has(store) ? 'failed' : 'working'),
     });
@@ -394,7 +395,7 @@ export class SitesPart implements MachinePart {
 
   private endWriters(sites: readonly ServedSite[], users: readonly number[]): ReturnType<typeof endWriters> {
     const { port, clock } = this.options;
-    return endWriters(sites, users, { port, clock, socketOf: (user) => this.pools.socketOf(user) });
+    return endWriters(sites, users, { port, clock, listSocketNames: (site) => this.pools.listSocketNames(site) });
   }
 
   /**
@@ -469,9 +470,6 @@ export class SitesPart implements MachinePart {
     const { port, places, ownCertificate } = this.options;
     for (const folder of [
       places.run,
-      poolsDirectoryOf(places),
-      `${places.run}/doors`,
-      `${places.run}/waiting`,
       `${places.run}/health`,
       storeLinksOf(places),
       `${places.state}/log`,
@@ -479,6 +477,9 @@ export class SitesPart implements MachinePart {
     ]) {
       await port.makeFolder(folder);
     }
+    // The Apache of a site sees these directories, which have the names of all sites.
+    for (const folder of [poolsDirectoryOf(places), `${places.run}/doors`, `${places.run}/waiting`])
+      await port.makeUnlistedFolder(folder);
     for (const folder of [`${places.run}/tls`, storeSocketsOf(places), pagesDirectoryOf(places)])
       await port.makeFolder(folder, group);
     if ((await port.entries(`${places.run}/tls`)).has('unknown.pem')) return;

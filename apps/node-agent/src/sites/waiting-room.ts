@@ -1,5 +1,6 @@
+import { randomUUID } from 'node:crypto';
 import { connect, createServer, type Server, type Socket } from 'node:net';
-import { chmod, chown, rm } from 'node:fs/promises';
+import { chmod, chown, rename, rm } from 'node:fs/promises';
 
 /** The maximum number of waiting connections per site. nginx would not open this many anyway. */
 const MAX_CONNECTIONS = 4096;
@@ -58,11 +59,12 @@ export class WaitingRoom {
       visitor.on('error', () => undefined).once('close', () => waiting.delete(visitor));
     });
     server.maxConnections = MAX_CONNECTIONS;
-    const path = this.pathOf(user);
-    await rm(path, { force: true });
+    // Every site can read in /proc/net/unix to which name a socket was bound.
+    const path = `${this.folder}/${randomUUID().slice(0, 8)}.bound`;
     await new Promise<void>((resolve, reject) => {
       server.on('error', reject).listen(path, resolve);
     });
+    await rename(path, this.pathOf(user));
     server.unref();
     return { server, waiting };
   }

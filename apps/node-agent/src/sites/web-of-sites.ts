@@ -1,5 +1,5 @@
 import { databaseSocketPath, type ServedSite } from '#libs/contracts';
-import type { AccessRules, PhpPool, SiteApache, SiteMode, StoreState, WebSite } from '#libs/sites';
+import type { AccessRules, PhpPool, PhpSurroundings, SiteApache, SiteMode, StoreState, WebSite } from '#libs/sites';
 import { isBeingMoved, servesCachedPages } from '../shared/site-states.js';
 import { limitsOf } from './php/resource-limits.js';
 
@@ -16,6 +16,8 @@ export interface SiteCircumstances {
   /** The name of the cluster's own mail service, if it has one. */
   readonly mailHostName?: string | undefined;
   readonly accessRulesOf: (siteId: string) => AccessRules | undefined;
+  /** What a site's PHP has to know about its sandbox. By default, it has none. */
+  readonly sandboxOf?: (site: ServedSite) => PhpSurroundings;
   /** Whether the site's certificate file has been written. */
   readonly hasCertificate: (siteId: string) => boolean;
 }
@@ -94,6 +96,7 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
       usesMailRelay: circumstances.usesMailRelay,
       hasPostfix: circumstances.hasPostfix,
       ...database,
+      ...circumstances.sandboxOf?.(site),
     });
     if (site.state === 'paused') waiting.push(site.user);
   }

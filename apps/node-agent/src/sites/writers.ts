@@ -8,7 +8,7 @@ const AFTER_KILL_SECONDS = 2;
 
 /**
  * Waits until no process writes to these sites or runs as these users, and kills processes that do not exit. This is
- * needed because the files may be about to move to another store. `socketOf` returns a site's PHP-FPM socket, which
+ * needed because the files may be about to move to another store. `listSocketNames` names a site's PHP-FPM socket, which
  * gets no new requests while the site is paused. Returns the sites that may still be written to, by id.
  */
 export async function endWriters(
@@ -17,8 +17,8 @@ export async function endWriters(
   {
     port,
     clock,
-    socketOf,
-  }: { readonly port: SitePort; readonly clock: Clock; readonly socketOf: (user: string) => string },
+    listSocketNames,
+  }: { readonly port: SitePort; readonly clock: Clock; readonly listSocketNames: (site: ServedSite) => string[] },
 ): Promise<ReadonlyMap<string, string>> {
   const uids = new Set([...sites.map(({ uid }) => uid), ...users]);
   if (uids.size === 0) return new Map();
@@ -38,7 +38,7 @@ export async function endWriters(
   };
   const isQuiet = async (): Promise<boolean> => {
     if (busy === null) {
-      if (await port.hasQueuedConnections(paused.map(({ user }) => socketOf(user)))) return false;
+      if (await port.hasQueuedConnections(paused.flatMap(listSocketNames))) return false;
       busy = new Set((await port.processesOf(uids)).map(({ pid }) => pid));
       if (busy.size === 0) return true;
       await port.letProgramsEnd(idle);

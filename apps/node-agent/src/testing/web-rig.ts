@@ -24,7 +24,14 @@ export const canServe = process.getuid?.() === 0 && existsSync('/usr/sbin/nginx'
 
 /** Uses real servers, links and files, but creates no users on the host that runs the test. */
 export class HereWithoutUsers extends LinuxSites {
+  /** If set, the host cannot sandbox, for this reason. */
+  sandboxObstacle: string | undefined;
   private readonly made = new Map<string, number>();
+  override sandboxes(directory: string): ReturnType<LinuxSites['sandboxes']> {
+    const real = super.sandboxes(directory);
+    const findObstacle = real.findObstacle.bind(real);
+    return Object.assign(real, { findObstacle: async () => this.sandboxObstacle ?? findObstacle() });
+  }
   override async accounts(): ReturnType<LinuxSites['accounts']> {
     const { users, groups } = await super.accounts();
     return { users: new Map([...users, ...this.made]), groups: new Map([...groups, ...this.made]) };

@@ -5,12 +5,12 @@
 #
 # The files in `HOME/.cron/JOB` are the only thing that the nodes share:
 #
-# - `RUN.NODE.PID` is created and locked by a node that wants the run, and deleted when the run has ended.
+# - `RUN.NODE.NUMBER` is created and locked by a node that wants the run, and deleted when the run has ended.
 # - `RUN` is a hard link to the winner's file. link(2) is atomic on NFS, so a run has exactly one winner.
 # - `lock` is locked while the job runs, so that runs do not overlap.
 #
 # A winner's file that still exists but is not locked therefore belongs to a lost run. `readRunnerLog` parses the output.
-# SIGTERM makes the runner stop the command.
+# SIGTERM or SIGHUP makes the runner stop the command.
 use strict;
 use warnings;
 use Fcntl;
@@ -89,12 +89,13 @@ sub start_command {
   my $pid = fork // die "Cannot start the command: $!\n";
   POSIX::setpgid($pid, $pid);
   return $pid if $pid;
-  $SIG{TERM} = 'DEFAULT';
+  $SIG{$_} = 'DEFAULT' for qw(HUP TERM);
   open STDOUT, '>&', $output;
   open STDERR, '>&', $output;
   my $user = $home =~ s{.*/}{}r;
-  my %kept = map { $_ => $ENV{$_} } grep { defined $ENV{$_} } 'PHP_INI_SCAN_DIR';
-  %ENV = (%kept, HOME => $home, USER => $user, LOGNAME => $user, SHELL => '/bin/sh', LANG => 'C.UTF-8', TZ => $time_zone);
+  # The sandbox has set the other variables.
+  delete @ENV{qw(LC_ALL DIRECTORATE_SERVICE)};
+  %ENV = (USER => $user, LOGNAME => $user, %ENV, HOME => $home, SHELL => '/bin/sh', LANG => 'C.UTF-8', TZ => $time_zone);
   $ENV{PATH} = '/usr/local/bin:/usr/bin:/bin';
   $ENV{DIRECTORATE_DUE_AT} = int($due_ms / 1000);
   $ENV{TMPDIR} = "$home/tmp" if -d "$home/tmp";
@@ -124,7 +125,7 @@ sub run_command {
   # Orphans become children of this process, so that neither setsid(1) nor timeout(1) evades the time limit.
   syscall $prctl + 0, $PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0 if $prctl;
   my ($output, $is_open, $is_stopped, $is_late, $has_ended, $signalled, $status) = ('', 1, 0, 0, 0);
-  $SIG{TERM} = sub { $is_stopped = 1 };
+  $SIG{$_} = sub { $is_stopped = 1 } for qw(HUP TERM);
   $SIG{CHLD} = sub { };
   pipe my $reader, my $writer or die "Cannot start the command: $!\n";
   my $began = read_clock();
@@ -158,7 +159,8 @@ for my $directory ("$home/.cron", "$home/.cron/$job") {
 }
 chdir "$home/.cron/$job" or die "Cannot enter $home/.cron/$job: $!\n";
 report_unfinished_runs();
-my $name = "$run.$node.$$";
+# The pid would be the same in every sandbox.
+my $name = "$run.$node." . int rand 1e9;
 my $claim = $mode eq 'claim' && !-e $run && claim_run($name);
 if (!$claim) {
   # Another node may have claimed the run after the first pass.

@@ -3,7 +3,7 @@ import { arch } from 'node:os';
 import { join } from 'node:path';
 import { embedFile } from '../files/embed-file.js';
 import { type BackgroundProcess, BackgroundProcesses } from '../processes/background-processes.js';
-import { inCgroups } from '../sites/site-cgroups.js';
+import type { CommandLine } from '../processes/run-as.js';
 import { nameRun, parseRunName, readRunnerLog, type RunId, type RunnerLog } from './runner-log.js';
 
 export interface JobRun extends RunId {
@@ -16,16 +16,13 @@ export interface RunnerOrder {
   /** `check` only looks for runs of the job that are in progress or lost. */
   readonly mode: 'claim' | 'check';
   readonly nodeId: string;
-  readonly uid: number;
   readonly home: string;
   readonly command: string;
   readonly timeZone: string;
   readonly timeLimitSeconds: number;
   readonly outputBytes: number;
-  /** The `cgroup.procs` files of the site, whose limits then apply to the job. */
-  readonly cgroupFiles?: readonly string[];
-  /** A directory with further `.ini` files for PHP. It need not exist. */
-  readonly phpIniDirectory?: string;
+  /** Wraps the runner so that it runs as the site's user, in the site's sandbox. */
+  readonly inSandbox: (command: CommandLine) => CommandLine;
 }
 
 export interface Runner {
@@ -49,15 +46,13 @@ export class CronRunners {
   constructor(private readonly directory: string) {}
 
   async start(order: RunnerOrder): Promise<Runner> {
-    const { run, uid } = order;
-    const runAs = [`--reuid=${uid}`, `--regid=${uid}`, '--clear-groups', '--no-new-privs'];
+    const { run } = order;
     const claim = [order.mode, order.home, run.jobId, nameRun(run), order.nodeId];
     const job = [String(order.timeLimitSeconds), String(order.outputBytes), PRCTL, order.timeZone, order.command];
-    const args = [...runAs, '--', '/usr/bin/perl', '-e', RUNNER_SCRIPT, '--', markerOf(run), ...claim, ...job];
+    const args = ['-e', RUNNER_SCRIPT, '--', markerOf(run), ...claim, ...job];
     const process = await this.processes.start({
-      ...inCgroups({ program: '/usr/bin/setpriv', args }, order.cgroupFiles ?? []),
-      // The empty entry stands for PHP's own directory.
-      env: order.phpIniDirectory === undefined ? {} : { PHP_INI_SCAN_DIR: `:${order.phpIniDirectory}` },
+      ...order.inSandbox({ program: '/usr/bin/perl', args }),
+      env: {},
       cwd: '/',
       logFile: this.pathOf(run),
       marker: markerOf(run),

@@ -36,9 +36,3 @@ export async function readActivity(pids: readonly number[]): Promise<ProcessActi
     storageBytes,
   };
 }
-
-/** Whether a client of this Unix socket waits to be accepted. Such a connection has the state 02 in proc_net(5). */
-export async function hasWaitingClient(socketPath: string): Promise<boolean> {
-  const lines = (await readProcFile('self/net/unix')).split('\n');
-  return lines.some((line) => line.endsWith(` ${socketPath}`) && line.split(/\s+/)[5] === '02');
-}

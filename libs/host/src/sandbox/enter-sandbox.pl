@@ -27,7 +27,7 @@ my $directory = $0 =~ s{/[^/]*\z}{}r;
 my (%option, @binds, @signals);
 while (@ARGV && $ARGV[0] =~ /\A--(server|apache|read|write)\z/) {
   my ($name, undef, $value) = ($1, splice @ARGV, 0, 2);
-  if ($name eq 'read' || $name eq 'write') { push @binds, $name eq 'read' ? '--ro-bind' : '--bind', $value, $value }
+  if ($name eq 'read' || $name eq 'write') { push @binds, [$name eq 'read' ? '--ro-bind' : '--bind', $value, $value] }
   else { $option{$name} = $value }
 }
 my ($user, @command) = @ARGV;
@@ -83,9 +83,9 @@ sub open_home {
 # Names the mount with this id. The kernel reuses ids, so the device and the mount point are part of the name.
 sub describe_mount { join ' ', read_file('/proc/self/mountinfo') =~ /^($_[0]) \d+ (\S+ \S+ \S+)/m }
 
-# Returns the bubblewrap arguments for the OPcache's files. The directory's name changes with everything that makes
-# compiled scripts invalid, because PHP itself compares only the modification times of the scripts.
-sub bind_script_cache {
+# Adds the OPcache's files to the description. The directory's name changes with everything that makes compiled
+# scripts invalid, because PHP itself compares only the modification times of the scripts.
+sub add_script_cache {
   my ($parent, $inside, $key, @inputs) = @{ (rows('cache'))[0] // return };
   for my $input (@inputs) {
     my $entries;
@@ -99,9 +99,25 @@ sub bind_script_cache {
     mkdir $_, 0711 for $parent, $cache;
     mkdir "$cache/$_", 0700 and chown value('uid'), value('uid'), "$cache/$_" for qw(fpm cli);
   }
-  # PHP does not start without the directory. On a full disk, it gets a small one in memory.
-  my @missing = ('--perms', '01777', '--size', 4096, '--tmpfs');
-  return map { (((stat "$cache/$_")[4] // 0) == value('uid') ? ('--bind-try', "$cache/$_") : @missing), "$inside/$_" } qw(fpm cli);
+  for my $name (qw(fpm cli)) {
+    # PHP does not start without a writable directory. On a full disk, it gets one in memory that holds nothing.
+    push @{ $site->{mount} }, ['--perms', '01777', '--size', 4096, '--tmpfs', "$inside/$name"];
+    push @{ $site->{mount} }, ['--bind-try', "$cache/$name", "$inside/$name"] if ((stat "$cache/$name")[4] // 0) == value('uid');
+  }
+  push @{ $site->{watch} }, ["$cache/fpm"] if !$option{apache};
+}
+
+# Creates the parents of each mount point, which is an option's last argument. bubblewrap would close them to the site.
+sub with_parents {
+  my (%is_made, @options);
+  for my $mount (@_) {
+    while ($mount->[-1] =~ m{(?<=.)/}g) {
+      my $parent = substr $mount->[-1], 0, $-[0];
+      push @options, '--dir', $parent if !$is_made{$parent}++;
+    }
+    push @options, @$mount;
+  }
+  return @options;
 }
 
 # Replaces this process with the command. Without a home to bind, the node cannot sandbox.
@@ -109,7 +125,6 @@ sub become_command {
   my ($home, $info) = @_;
   my ($uid, @open) = value('uid');
   umask 022;
-  my @view = $home ? ((map { @$_ } rows('mount')), bind_script_cache(), @binds) : ();
   for my $name ($> == 0 ? map { $_->[0] } rows('cgroup') : ()) {
     my $file;
     sysopen $file, $name, O_WRONLY and syswrite $file, $$ or warn "directorate: cannot join $name: $!\n";
@@ -123,18 +138,19 @@ sub become_command {
   if (!$home) {
     exec @as_user, $option{server} ? '--pdeathsig=TERM' : '--pdeathsig=keep', '--', @start or fail("cannot run setpriv: $!");
   }
+  my @mounts = (rows('mount'), @binds, ['--bind-fd', keep_across_exec($home), value('home')]);
   for my $row (rows('file')) {
     my ($path, $mode, @lines) = @$row;
     pipe my $reader, my $writer or fail("cannot create a pipe: $!");
     syswrite $writer, join '', map { "$_\n" } @lines;
     push @open, $reader;
-    push @view, '--perms', $mode, '--file', keep_across_exec($reader), $path;
+    push @mounts, ['--perms', $mode, '--file', keep_across_exec($reader), $path];
   }
   my @capabilities = map { ('--cap-add', "CAP_$_") } qw(SETUID SETGID), $option{apache} ? 'NET_BIND_SERVICE' : ();
   exec value('bubblewrap'), qw(--unshare-pid --unshare-ipc --chdir /),
     $> == 0 ? ('--cap-drop', 'ALL', @capabilities) : '--unshare-user',
     $option{server} ? () : '--die-with-parent',
-    '--info-fd', keep_across_exec($info), @view, '--bind-fd', keep_across_exec($home), value('home'),
+    '--info-fd', keep_across_exec($info), with_parents(@mounts),
     qw(--remount-ro /dev --remount-ro / --), @as_user, '--', @start
     or fail("cannot run bubblewrap: $!");
 }
@@ -159,14 +175,16 @@ sub detach {
   undef $bubblewrap;
 }
 
-# The inodes of the files that were bound one by one. A sandbox would keep the old file if one is replaced.
+# A sandbox keeps a bound file or directory after it has been replaced or removed, so a server then needs a new one.
 sub identify_files { join ' ', map { (stat $_->[0])[1] // 0 } rows('watch') }
 
 fail('usage: enter.pl [OPTION VALUE]... USER COMMAND...') if !@command || $user !~ /\A\w[\w-]*\z/;
 chdir '/';
 # An inherited directory would lead out of the sandbox. PHP-FPM needs its socket.
 POSIX::close($_) for grep { $_ > 2 && !($option{server} && -S "/proc/self/fd/$_") } list_numbers('/proc/self/fd');
+$SIG{ $option{server} } = sub { exit } if $option{server};
 my $home = open_home() or become_command();
+add_script_cache();
 my ($mount_id) = read_file('/proc/self/fdinfo/' . fileno $home) =~ /^mnt_id:\s*(\d+)/m;
 open my $mount_table, '<', '/proc/self/mountinfo' or fail("cannot read the mounts: $!");
 my ($mount, $files) = (describe_mount($mount_id), identify_files());

@@ -1,5 +1,4 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CommandRunner } from '../command/command-runner.js';
 import { errorOutputOf } from '../command/command-failed.js';
@@ -11,6 +10,7 @@ const BUBBLEWRAP = '/usr/bin/bwrap';
 const TRIAL_MS = 60_000;
 /** A little longer than the entry program waits before it kills a sandbox. */
 const END_MS = 12_000;
+const REMOVAL_MS = 600_000;
 const POLL_MS = 100;
 
 /** The node's side of the sandboxes whose files are in one directory. */
@@ -21,8 +21,8 @@ export interface SandboxPort {
   refreshNodeView(): Promise<string>;
   /** Ends the sandboxes whose home is below this directory, gracefully at first, and waits for that. */
   endBelow(store: string): Promise<void>;
-  /** Removes the entry program and all descriptions. Running sandboxes notice that, and end. */
-  clear(): Promise<void>;
+  /** Removes the entry program, all descriptions and the OPcaches' files. Running sandboxes notice that, and end. */
+  clear(scriptCacheDirectory: string): Promise<void>;
 }
 
 export class LinuxSandboxes implements SandboxPort {
@@ -70,8 +70,12 @@ export class LinuxSandboxes implements SandboxPort {
     }
   }
 
-  clear(): Promise<void> {
-    return rm(this.directory, { recursive: true, force: true });
+  async clear(scriptCacheDirectory: string): Promise<void> {
+    await this.commands.run({
+      program: 'rm',
+      args: ['-rf', this.directory, scriptCacheDirectory],
+      timeoutMs: REMOVAL_MS,
+    });
   }
 }
 

@@ -61,10 +61,6 @@ export class NodeView {
     );
     this.whenChanged('/usr/sbin', sbin, (from, to) => mirrorAsLinks(from, to, 'sendmail'));
     return [
-      // bubblewrap would create the parents of mount points for root alone.
-      ...['/run', '/srv', '/var', '/var/cache', '/var/lib', '/sys', '/sys/devices', '/sys/devices/system'].map(
-        (path) => ['--dir', path],
-      ),
       ...listBasicMounts(),
       ['--symlink', '../run', '/var/run'],
       ['--ro-bind', '/usr/sbin', NODE_SBIN],

@@ -3,7 +3,7 @@ import { chmod, chown, lstat, mkdir, readdir, rename, rm, symlink, writeFile } f
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { messageOf } from '#libs/errors';
-import { mountAt } from '#libs/storage';
+import { cachesAttributesLong, mountAt } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
 import { atOnce } from '../files/at-once.js';
 import { wrapCommand } from '../processes/run-as.js';
@@ -102,6 +102,11 @@ export class LinuxSites implements SitePort {
     await mkdir(path, { recursive: true });
     if (group !== undefined) await chown(path, 0, group);
     await chmod(path, group === undefined ? 0o755 : 0o750);
+  }
+
+  async makeUnlistedFolder(path: string): Promise<void> {
+    await mkdir(path, { recursive: true });
+    await chmod(path, 0o711);
   }
 
   async makeFolderAs(uid: number, path: string): Promise<void> {
@@ -249,6 +254,10 @@ export class LinuxSites implements SitePort {
 
   readHtaccessFiles(uid: number, root: string): ReturnType<SitePort['readHtaccessFiles']> {
     return readHtaccessFiles(this.commands, uid, root);
+  }
+
+  async listLongCachingMounts(): Promise<ReadonlySet<string>> {
+    return new Set((await readMounts()).filter(cachesAttributesLong).map(({ target }) => target));
   }
 
   cgroups(name: string): CgroupPort {

@@ -75,7 +75,7 @@ sub choose_sender {
 # Adds to the number of recipients of the last hour. Returns false if that would exceed the limit.
 sub add_to_count {
   my ($site, $change) = @_;
-  sysopen my $file, "$directory/$site->{user}.count", O_RDWR | O_CREAT or die "cannot count the message: $!\n";
+  sysopen my $file, "$directory/counts/$site->{user}", O_RDWR | O_CREAT or die "cannot count the message: $!\n";
   flock $file, LOCK_EX;
   my $minute = int(time / 60);
   my %by_minute = split ' ', <$file> // '';
@@ -166,6 +166,11 @@ umask 0177;
 my $own_text = read_file($0);
 load_table();
 @with_own_tmp = find_tmp_wrapper();
+# Sandboxes see the directory, and must not find the names of sites in it. Release 0.3 kept the counts there.
+mkdir "$directory/counts";
+chmod 0700, "$directory/counts";
+opendir my $files, $directory or die "cannot read $directory: $!\n";
+/(.*)\.count\z/ and rename "$directory/$_", "$directory/counts/$1" for readdir $files;
 my $listener;
 unlink "$directory/new.sock", "$directory/failure";
 socket($listener, AF_UNIX, SOCK_STREAM, 0)

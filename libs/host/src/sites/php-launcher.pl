@@ -1,6 +1,7 @@
 # The program that holds the PHP socket of every site, and starts a site's PHP-FPM master when a request arrives. It
 # never reads a request or touches a store. ADR 0035 gives the reasons for it. It also keeps the Apaches of sites
-# running, which have no socket in the launcher (ADR 0039).
+# running, which have no socket in the launcher (ADR 0039). Both start through the entry program of the site's sandbox
+# (ADR 0056), whose process stands for them here.
 #
 # - SIGHUP: read the table again, and replace the masters whose line has changed.
 # - SIGUSR2: replace all masters and the launcher itself. The sockets stay open.
@@ -20,9 +21,11 @@ my $OVERLAP_SECONDS = 3;
 # Only the Apaches have this group, so that they can write their pid files and logs, and the sites' own code cannot.
 my $APACHE_GROUP = 65534;
 my $LOG_BYTES = 4 * 1024 * 1024;
-my ($directory, $log_directory, $web_user, $idle_seconds);
+my ($directory, $log_directory, $web_user, $idle_seconds, $entry, $has_sandboxes, $script_cache);
 # By user: line, socket, and while a master runs its pid. A replaced master stays in %user_of_pid until it has exited.
 my (%pools, %user_of_pid, %signalled, @isolation);
+# The sockets from before a restart of the launcher, by the name to which they were bound.
+my %inherited;
 
 sub read_file {
   open my $file, '<', $_[0] or return '';
@@ -43,22 +46,26 @@ sub adopt_sockets {
     fcntl $socket, F_SETFD, FD_CLOEXEC;
     my $address = getsockname $socket;
     next if sockaddr_family($address) != AF_UNIX;
-    my ($user) = unpack_sockaddr_un($address) =~ m{([^/]+)\.sock$} or next;
-    $pools{$user} = { socket => $socket, line => '' };
+    $inherited{ unpack_sockaddr_un($address) } = $socket;
   }
 }
 
+# Every site can read in /proc/net/unix to which name a socket was bound, so that name is not the site's.
 sub listen_for {
-  my ($user) = @_;
-  my $path = "$directory/$user.sock";
+  my ($user, $site_uid) = @_;
+  my ($path, $bound) = ("$directory/$user.sock", "$directory/$site_uid.bound");
+  # Release 0.3 bound the sockets to their final names.
+  my $socket = delete $inherited{$path} // delete $inherited{$bound};
+  return $socket if $socket && -S $path;
   my (undef, undef, $uid, $gid) = getpwnam $web_user;
-  my $socket;
-  unlink $path;
+  undef $socket;
+  unlink $bound;
   return $socket
     if socket($socket, AF_UNIX, SOCK_STREAM, 0)
-    && bind($socket, pack_sockaddr_un($path))
+    && bind($socket, pack_sockaddr_un($bound))
     && listen($socket, 4096)
-    && chown($uid, $gid, $path);
+    && chown($uid, $gid, $bound)
+    && rename($bound, $path);
   mark_failed($user, "cannot listen on $path: $!");
   return;
 }
@@ -87,7 +94,7 @@ sub set_socket_group {
 sub load_table {
   my ($head, @lines) = split /\n/, read_file($table_file);
   return warn "cannot read $table_file\n" if !defined $head;
-  ($directory, $log_directory, $web_user, $idle_seconds) = split /\t/, $head;
+  ($directory, $log_directory, $web_user, $idle_seconds, $entry, $has_sandboxes, $script_cache) = split /\t/, $head;
   my %wanted = map { (split /\t/)[0] => $_ } @lines;
   for my $user (grep { !$wanted{$_} } keys %pools) {
     retire(delete $pools{$user});
@@ -96,15 +103,23 @@ sub load_table {
   for my $user (keys %wanted) {
     next if $pools{$user} && $pools{$user}{line} eq $wanted{$user};
     unlink "$directory/$user.failed";
-    my $socket = $pools{$user} && $pools{$user}{socket};
-    next if !is_apache($user) && !($socket ||= listen_for($user));
+    my $uid = (split /\t/, $wanted{$user})[1];
+    my $socket = $pools{$user} && $pools{$user}{uid} == $uid && $pools{$user}{socket};
+    next if !is_apache($user) && !($socket ||= listen_for($user, $uid));
     retire($pools{$user}) if $pools{$user};
-    $pools{$user} = { socket => $socket, line => $wanted{$user} };
+    $pools{$user} = { socket => $socket, uid => $uid, line => $wanted{$user} };
   }
   set_socket_group($_, $wanted{"$_.apache"}) for grep { !is_apache($_) } keys %pools;
 }
 
-# Returns a command prefix that gives a master its own temporary directories and hides the processes of other users.
+sub drop_unused_sockets {
+  %inherited = ();
+  opendir my $files, $directory or return;
+  unlink map { "$directory/$_" } grep { /(.*)\.sock\z/ && !$pools{$1} } readdir $files;
+}
+
+# For a node without sandboxes, returns a command prefix that gives a master its own temporary directories and hides
+# the processes of other users.
 sub find_isolation {
   # Without shared mounts, a master in its own namespace would keep a store mounted, and miss a new mount.
   my @mounts = grep { m{^(?:\S+ ){4}/(?:srv|srv/stores)? } } split /\n/, read_file('/proc/self/mountinfo');
@@ -117,7 +132,7 @@ sub find_isolation {
 }
 
 sub become_apache {
-  my ($name, $program, @as_user) = @_;
+  my ($name, $program, @enter) = @_;
   mkdir "$directory/apache";
   chown 0, $APACHE_GROUP, "$directory/apache", "$log_directory/$name.log";
   chmod 01730, "$directory/apache";
@@ -125,29 +140,26 @@ sub become_apache {
   # Apache does not start while the file names its predecessor.
   unlink "$directory/apache/$name.pid";
   %ENV = (PATH => $ENV{PATH});
-  my @rights = ("--groups=$APACHE_GROUP", '--inh-caps=+net_bind_service', '--ambient-caps=+net_bind_service');
+  push @enter, '--server', 'WINCH', '--apache', $APACHE_GROUP, '--write', "$directory/apache", $name =~ s/\.apache\z//r;
   # With -T, Apache does not touch the store when it starts.
-  exec @isolation, @as_user, @rights, $program, '-T', '-d', '/', '-D', 'FOREGROUND', '-f', "$directory/$name.conf";
+  exec @enter, $program, '-T', '-d', '/', '-D', 'FOREGROUND', '-f', "$directory/$name.conf";
 }
 
 sub become_master {
   my ($pool) = @_;
-  my ($user, $uid, $program, $opcache_megabytes, undef, @cgroup_files) = split /\t/, $pool->{line};
+  my ($user, undef, $program, $opcache_megabytes, undef, @read_paths) = split /\t/, $pool->{line};
   POSIX::setsid();
   open STDERR, '>>', "$log_directory/$user.log" or open STDERR, '>', '/dev/null';
   open STDOUT, '>', '/dev/null';
-  for my $name (@cgroup_files) {
-    my $file;
-    sysopen $file, $name, O_WRONLY and syswrite $file, $$ or warn "cannot join $name: $!\n";
-  }
   umask 022;
-  # As the site's user, the master cannot delete the socket when it exits.
-  my @as_user = ('setpriv', "--reuid=$uid", "--regid=$uid", '--no-new-privs', '--pdeathsig=TERM');
-  return become_apache($user, $program, @as_user) if is_apache($user);
+  my @enter = ($has_sandboxes ? () : @isolation, 'setpriv', '--pdeathsig=TERM', '/usr/bin/perl', $entry, map { ('--read', $_) } @read_paths);
+  return become_apache($user, $program, @enter) if is_apache($user);
   keep_across_exec($pool->{socket});
   %ENV = (PATH => $ENV{PATH}, FPM_SOCKETS => "$directory/$user.sock=" . fileno $pool->{socket});
   my @opcache = $opcache_megabytes ? ('-d', "opcache.memory_consumption=$opcache_megabytes") : ();
-  exec @isolation, @as_user, '--clear-groups', $program, @opcache, '--force-stderr', '--fpm-config', "$directory/$user.conf";
+  push @opcache, '-d', "opcache.file_cache=$script_cache" if $has_sandboxes;
+  # The variable leads to the settings for the command line.
+  exec @enter, '--server', 'QUIT', $user, 'env', '-u', 'PHP_INI_SCAN_DIR', $program, @opcache, '--force-stderr', '--fpm-config', "$directory/$user.conf";
 }
 
 sub start_master {
@@ -208,18 +220,30 @@ sub clear_failures {
 
 sub stat_fields { split ' ', read_file("/proc/$_[0]/stat") =~ s/.*\)//sr }
 
+# Passes over root's processes that hold the sandbox. The master is older than the orphans that the last of them adopts.
+sub find_master {
+  my ($pid, $children) = @_;
+  while ($pid && read_file("/proc/$pid/status") =~ /^Uid:\t0\t/m) {
+    my %start = map { $_ => (stat_fields($_))[19] // 'Inf' } @{ $children->{$pid} // [] };
+    ($pid) = sort { $start{$a} <=> $start{$b} || $a <=> $b } keys %start;
+  }
+  return $pid;
+}
+
 # Retires the masters that have had no worker since the last call, or whose code was replaced by an upgrade.
 sub retire_idle_masters {
   my @running = grep { $pools{$_}{pid} } keys %pools or return;
   opendir my $processes, '/proc' or return;
-  my %has_child = map { ((stat_fields($_))[1] // 0) => 1 } grep { /^\d+$/ } readdir $processes;
+  my %children;
+  push @{ $children{ (stat_fields($_))[1] // 0 } }, $_ for grep { /^\d+$/ } readdir $processes;
   for my $user (@running) {
     my $pool = $pools{$user};
+    my $master = find_master($pool->{pid}, \%children) or next;
     # This count of page faults grows whenever a worker has exited; see cminflt in proc_pid_stat(5).
-    my $faults = (stat_fields($pool->{pid}))[8] // 0;
-    my $is_idle = !$has_child{ $pool->{pid} } && $faults == $pool->{reaped_faults};
+    my $faults = (stat_fields($master))[8] // 0;
+    my $is_idle = !$children{$master} && $faults == $pool->{reaped_faults};
     $pool->{reaped_faults} = $faults;
-    my $is_outdated = read_file("/proc/$pool->{pid}/maps") =~ m{^\S+ ..x. .* /(?:usr|lib\w*|opt)/.* \(deleted\)$}m;
+    my $is_outdated = read_file("/proc/$master/maps") =~ m{^\S+ ..x. .* /(?:usr|lib\w*|opt|run/node-sbin)/.* \(deleted\)$}m;
     retire($pool) if $is_idle || $is_outdated;
   }
 }
@@ -254,8 +278,8 @@ umask 0177;
 my $own_text = read_file($0);
 adopt_sockets();
 load_table();
+drop_unused_sockets();
 @isolation = find_isolation();
-warn "sites get no /tmp of their own, because mounts are not shared or namespaces are not allowed\n" if !@isolation;
 my $checked = now();
 while (1) {
   reap_masters();

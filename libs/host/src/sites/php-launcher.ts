@@ -1,5 +1,6 @@
 import { createHash } from 'node:crypto';
 import { embedFile } from '../files/embed-file.js';
+import { SCRIPT_CACHE } from '../sandbox/sandbox-description.js';
 
 /** How the launcher starts the PHP-FPM master of one site, or its Apache. */
 export interface LaunchedPool {
@@ -12,8 +13,10 @@ export interface LaunchedPool {
   readonly opcacheMegabytes: number | null;
   /** The text of `USER.conf`. A running master is replaced when it changes. */
   readonly configuration: string;
-  /** The `cgroup.procs` files of the site. */
-  readonly cgroupFiles: readonly string[];
+  /** A running master is also replaced when this text changes. */
+  readonly sandboxVersion: string;
+  /** What the program may read of the node, in addition to what the site's sandbox shows. */
+  readonly readPaths: readonly string[];
 }
 
 export interface LauncherSettings {
@@ -25,6 +28,9 @@ export interface LauncherSettings {
   readonly webUser: string;
   /** A master ends after it has had no worker for between one and two times this long. */
   readonly idleSeconds: number;
+  /** The entry program of the sandboxes. It also sets the user and the limits on a node without sandboxes. */
+  readonly sandboxEntry: string;
+  readonly hasSandboxes: boolean;
 }
 
 const digestOf = (text: string): string => createHash('sha256').update(text).digest('hex').slice(0, 16);
@@ -32,16 +38,17 @@ const digestOf = (text: string): string => createHash('sha256').update(text).dig
 /** Renders the file that the launcher reads: one line of settings, and one line for each site. */
 export function renderLauncherTable(settings: LauncherSettings, pools: readonly LaunchedPool[]): string {
   const { poolsDirectory, logDirectory, webUser, idleSeconds } = settings;
+  const sandboxes = [settings.sandboxEntry, Number(settings.hasSandboxes), `${SCRIPT_CACHE}/fpm`];
   const rows = [
     // With the script's digest in the table, an upgrade of the agent reloads the launcher.
-    [poolsDirectory, logDirectory, webUser, idleSeconds, digestOf(PHP_LAUNCHER_SCRIPT)],
-    ...pools.map(({ user, uid, program, opcacheMegabytes, configuration, cgroupFiles }) => [
+    [poolsDirectory, logDirectory, webUser, idleSeconds, ...sandboxes, digestOf(PHP_LAUNCHER_SCRIPT)],
+    ...pools.map(({ user, uid, program, opcacheMegabytes, configuration, sandboxVersion, readPaths }) => [
       user,
       uid,
       program,
       opcacheMegabytes ?? 0,
-      digestOf(configuration),
-      ...cgroupFiles,
+      digestOf(configuration + sandboxVersion),
+      ...readPaths,
     ]),
   ];
   return rows.map((row) => `${row.join('\t')}\n`).join('');

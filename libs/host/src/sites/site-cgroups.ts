@@ -3,7 +3,6 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { messageOf } from '#libs/errors';
 import { atOnce } from '../files/at-once.js';
-import type { CommandLine } from '../processes/run-as.js';
 
 export interface CgroupLimits {
   readonly memoryMegabytes: number;
@@ -119,14 +118,6 @@ export class SiteCgroups implements CgroupPort {
     return join(this.parents[controller], PREFIX + user, file);
   }
 }
-
-const JOIN_SCRIPT = 'while [ "$1" != -- ]; do echo $$ 2>/dev/null >"$1"; shift; done; shift; exec "$@"';
-
-/** Wraps a command so that it joins these groups before it starts. It also starts if a group is missing. */
-export const inCgroups = (command: CommandLine, joinFiles: readonly string[]): CommandLine =>
-  joinFiles.length === 0
-    ? command
-    : { program: '/bin/sh', args: ['-c', JOIN_SCRIPT, 'sh', ...joinFiles, '--', command.program, ...command.args] };
 
 function findOwnGroup(controller: Controller): string {
   const lines = readOrEmpty('/proc/self/cgroup').split('\n');

@@ -70,6 +70,8 @@ export interface SitePort {
   share(path: string, text: string, group?: number): Promise<void>;
   /** Creates a directory that everyone may enter, or only root and `group`. */
   makeFolder(path: string, group?: number): Promise<void>;
+  /** Creates a directory that everyone may pass through, but only root may list. */
+  makeUnlistedFolder(path: string): Promise<void>;
   /** Creates a directory that only this user can read. It runs mkdir(1) as that user, with a timeout. */
   makeFolderAs(uid: number, path: string): Promise<void>;
   /**
@@ -112,6 +114,8 @@ export interface SitePort {
   readLog(path: string, fromByte: number | null): Promise<{ readonly text: string; readonly size: number }>;
   /** Reads the `.htaccess` files below a site's document root, as the site's user and with a timeout. */
   readHtaccessFiles(uid: number, root: string): Promise<FoundHtaccessFiles>;
+  /** Lists the NFS mounts that can take more than a few seconds to show that another node has changed a file. */
+  listLongCachingMounts(): Promise<ReadonlySet<string>>;
   /** The sites' control groups below a parent with this name. */
   cgroups(name: string): CgroupPort;
   /** The sandboxes whose files are in this directory. */

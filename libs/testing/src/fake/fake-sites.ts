@@ -32,6 +32,7 @@ export class FakeSites implements SitePort {
   running: UserProcess[] = [];
   /** If set, the host has no usable cgroups, for this reason. */
   cgroupProblem: string | null = null;
+  readonly longCachingMounts = new Set<string>();
   /** If set, the host cannot sandbox, for this reason. */
   sandboxProblem: string | null = null;
   /** The limits and counters of each cgroup, by user. */
@@ -165,6 +166,14 @@ export class FakeSites implements SitePort {
 
   readHtaccessFiles(): ReturnType<SitePort['readHtaccessFiles']> {
     return Promise.resolve({ files: [], isComplete: true });
+  }
+
+  makeUnlistedFolder(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  listLongCachingMounts(): Promise<ReadonlySet<string>> {
+    return Promise.resolve(new Set(this.longCachingMounts));
   }
 
   sandboxes(directory: string): SandboxPort {

@@ -185,6 +185,16 @@ describe('the PHP settings and limits of a site', () => {
       .poll(async () => (await readSite()).status.php.unenforcedOn)
       .toEqual([{ node: 'node-1', reason: 'no controllers' }]);
   });
+
+  it('name the nodes that run sites without a sandbox', async () => {
+    const readNodes = async () => (await readSite()).status.php.unsandboxedOn;
+    await report({ agentVersion: '0.3.0', php: PHP });
+    await expect.poll(readNodes).toEqual([{ node: 'node-1', reason: 'its agent is older than release 0.4' }]);
+    await report({ agentVersion: '0.4.0', php: { ...PHP, unsandboxedBecause: 'no namespaces' } });
+    await expect.poll(readNodes).toEqual([{ node: 'node-1', reason: 'no namespaces' }]);
+    await report({ agentVersion: '0.4.0', php: { ...PHP, unsandboxedBecause: null } });
+    await expect.poll(readNodes).toEqual([]);
+  });
 });
 
 describe('the .htaccess files of a site', () => {

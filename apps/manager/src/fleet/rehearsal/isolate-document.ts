@@ -23,6 +23,7 @@ const RULES: { readonly [Name in keyof Sections]: Rule<Sections[Name]> } = {
   sites: ({ served }) => ({
     served: served.filter(({ isOutside }) => isOutside !== true).map(({ cronJobs: _cronJobs, ...site }) => site),
   }),
+  clusterPorts: keep,
   nat: drop,
   trustedProxies: keep,
   copies: drop,

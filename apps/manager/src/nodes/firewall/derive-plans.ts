@@ -21,21 +21,28 @@ const removeDuplicates = (rules: readonly TrafficRule[]): TrafficRule[] => [
   ...new Map(rules.map((rule) => [JSON.stringify(rule), rule])).values(),
 ];
 
-/** Derives what each node must accept. The result does not change with a failover, which must work without the manager. */
-export function derivePlans(view: ClusterView, sources: PlanSources): Map<string, FirewallPlan> {
-  const { settings, managerIds, managerPorts } = sources;
-  const sectionsOf = ({ id }: ViewedMachine): DocumentSections => view.sections?.get(id) ?? {};
-  const members = sortUnique([
+export const listMembers = (view: ClusterView, { otherAddresses, settings }: PlanSources): string[] =>
+  sortUnique([
     ...view.machines.flatMap(({ addresses }) => addresses.map(({ address }) => address)),
     ...(view.nodeAddresses ?? []).map(({ address }) => address),
     // A node uses its overlay addresses before it has reported them.
     ...(view.overlay ? [`${view.overlay.ipv4}/24`, `${view.overlay.ipv6}/64`] : []),
-    ...sources.otherAddresses,
+    ...otherAddresses,
     ...settings.memberNetworks,
   ]);
-  const writerRoles = view.machines.flatMap((machine) => sectionsOf(machine).writerRoles?.roles ?? []);
+
+export function listMovingAddresses(view: ClusterView): string[] {
+  const sections = view.machines.map(({ id }): DocumentSections => view.sections?.get(id) ?? {});
+  const writerRoles = sections.flatMap((one) => one.writerRoles?.roles ?? []);
   const moving = [...view.virtualIps, view.quorumIp, ...writerRoles.flatMap(({ addresses }) => addresses)];
-  const movingAddresses = sortUnique(moving.flatMap((one) => one?.address ?? []));
+  return sortUnique(moving.flatMap((one) => one?.address ?? []));
+}
+
+/** Derives what each node must accept. The result does not change with a failover, which must work without the manager. */
+export function derivePlans(view: ClusterView, sources: PlanSources): Map<string, FirewallPlan> {
+  const { settings, managerIds, managerPorts } = sources;
+  const sectionsOf = ({ id }: ViewedMachine): DocumentSections => view.sections?.get(id) ?? {};
+  const [members, movingAddresses] = [listMembers(view, sources), listMovingAddresses(view)];
   const balancing = listBalancingRules(view, (targets, entrance) => {
     // A virtual service in front of the panel must not get around the panel's restriction.
     const leadsToPanel = targets.some(({ nodeId, port }) => managerIds.has(nodeId) && port === managerPorts.apiPort);

@@ -10,6 +10,7 @@ import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
+import { deriveClusterPorts, listPortGuards } from './cluster-ports.js';
 import { derivePlans, type PlanSources } from './derive-plans.js';
 import { listFirewallSteps } from './describe-rule.js';
 import { FirewallTrials } from './firewall-trials.js';
@@ -26,7 +27,7 @@ export class FirewallPlans {
     private readonly trials: FirewallTrials,
     private readonly transactor: Transactor,
   ) {
-    views.contributeLast((tx, view) => this.addSections(tx, view));
+    views.contributeLast(async (tx, view) => this.addClusterPorts(tx, await this.addSections(tx, view)));
     views.contributeSteps({ firewall: listFirewallSteps });
   }
 
@@ -55,6 +56,15 @@ export class FirewallPlans {
       };
       sections.set(id, { ...sections.get(id), firewall });
     }
+    return { ...view, sections };
+  }
+
+  private async addClusterPorts(tx: EntityManager, view: ClusterView): Promise<ClusterView> {
+    const guards = listPortGuards(view);
+    if (guards.length === 0) return view;
+    const clusterPorts = deriveClusterPorts(view, await this.readSources(tx, view, await this.machines.list(tx)));
+    const sections = new Map(view.sections);
+    for (const { id } of guards) sections.set(id, { ...sections.get(id), clusterPorts });
     return { ...view, sections };
   }
 

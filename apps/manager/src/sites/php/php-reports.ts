@@ -5,6 +5,7 @@ import type { LimitHitView, SitePhpStatusView, UnenforcedLimitsView } from './si
 
 /** The first version of the messages whose agents run a PHP-FPM for each site. */
 export const PHP_MESSAGES_VERSION = 3;
+const SANDBOX_MESSAGES_VERSION = 4;
 
 /** Whether an agent of this release applies a site's document root, PHP settings and limits. */
 export const knowsPhpSettings = (agentVersion: string | null): boolean =>
@@ -18,6 +19,7 @@ export class PhpReports {
   readonly hits: ReadonlyMap<string, readonly LimitHitView[]>;
   private readonly versions: string[];
   private readonly unenforcedOn: UnenforcedLimitsView[];
+  private readonly unsandboxedOn: UnenforcedLimitsView[];
 
   constructor(machines: readonly ReportingNode[]) {
     const nodes = machines.flatMap(({ name, roles, report }) =>
@@ -32,6 +34,11 @@ export class PhpReports {
         : 'its agent is older than release 0.3';
       return typeof reason === 'string' ? [{ node, reason }] : [];
     });
+    this.unsandboxedOn = nodes.flatMap(({ node, report }) => {
+      const isOlder = messagesVersionOf(report.agentVersion) < SANDBOX_MESSAGES_VERSION;
+      const reason = isOlder ? 'its agent is older than release 0.4' : report.php?.unsandboxedBecause;
+      return typeof reason === 'string' ? [{ node, reason }] : [];
+    });
     const hits = nodes
       .flatMap(({ node, report }) => (report.php?.hits ?? []).map((hit) => ({ ...hit, node, at: new Date(hit.at) })))
       .sort((one, other) => other.at.getTime() - one.at.getTime());
@@ -40,6 +47,6 @@ export class PhpReports {
 
   readStatus(siteId: string): Omit<SitePhpStatusView, 'restartedAt'> {
     const limitHits = (this.hits.get(siteId) ?? []).map(({ limit, node, at }) => ({ limit, node, at }));
-    return { versions: this.versions, limitHits, unenforcedOn: this.unenforcedOn };
+    return { versions: this.versions, limitHits, unenforcedOn: this.unenforcedOn, unsandboxedOn: this.unsandboxedOn };
   }
 }

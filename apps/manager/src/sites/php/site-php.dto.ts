@@ -75,7 +75,7 @@ export class SitePhpSettings {
   @IsBoolean()
   displayErrors?: boolean | null;
 
-  /** False removes `open_basedir`, which makes large applications faster. The default is true. */
+  /** Whether `open_basedir` is set, which slows large applications down. By default, it is only on nodes without sandboxes. */
   @ApiPropertyOptional({ type: 'boolean', nullable: true })
   @Nullable()
   @IsBoolean()
@@ -143,6 +143,10 @@ export class SitePhpStatusView {
   /** The app servers that do not enforce the limits on memory, CPU and processes. */
   @ApiProperty({ type: [UnenforcedLimitsView] })
   unenforcedOn!: UnenforcedLimitsView[];
+
+  /** The app servers on which sites run without a sandbox. */
+  @ApiProperty({ type: [UnenforcedLimitsView] })
+  unsandboxedOn!: UnenforcedLimitsView[];
 
   /** When the manager last restarted the site's PHP: on request, or after the site's data was replaced. */
   restartedAt!: Date | null;

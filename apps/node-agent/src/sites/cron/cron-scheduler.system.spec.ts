@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { ulid } from 'ulid';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { cronRunReport, type ServedCronJob, type ServedSite } from '#libs/contracts';
-import { CronRunners, LinuxSites, SpawnRunner } from '#libs/host';
+import { CronRunners, LinuxSites, SpawnRunner, wrapCommand } from '#libs/host';
 import { Log } from '../../shared/log.js';
 import { SeenStores } from '../../storage/store-states.js';
 import { FakeClock } from '../../testing/fake-clock.js';
@@ -36,6 +36,7 @@ describe.runIf(process.getuid?.() === 0)('cron jobs', () => {
       runners: new CronRunners(join(root, nodeId)),
       stores,
       www: root,
+      inSandbox: (_user, command) => wrapCommand(command, { user: { uid: UID, gid: UID }, deathSignal: 'KILL' }),
       report: (run) => reports.push(cronRunReport.parse({ ...run, at: clock.now().toISOString() })),
       reportsSaved: () => Promise.resolve(),
       clock,

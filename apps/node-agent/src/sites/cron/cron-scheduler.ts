@@ -4,10 +4,9 @@ import {
   CRON_OUTPUT_BYTES,
   CRON_TIME_LIMIT_MAX_SECONDS,
   type ServedSite,
-  withDatabaseSocket,
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import type { CronRunners, JobRun, Runner, RunnerLog, RunnerOrder } from '#libs/host';
+import type { CommandLine, CronRunners, JobRun, Runner, RunnerLog, RunnerOrder } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { WakeableLoop } from '../../shared/wakeable-loop.js';
@@ -22,10 +21,7 @@ export interface CronSchedulerOptions {
   readonly stores: StoreStates;
   /** The directory with a link to each site's home directory. */
   readonly www: string;
-  /** Returns the files through which a job joins the cgroup of its site. */
-  readonly cgroupFilesOf?: (user: string) => readonly string[];
-  /** A directory with further `.ini` files for the PHP of jobs. */
-  readonly phpIniDirectory?: string;
+  readonly inSandbox: (user: string, command: CommandLine) => CommandLine;
   readonly report: (run: RunReport) => void;
   /** Resolves when the reports so far would survive a crash of the agent. */
   readonly reportsSaved: () => Promise<void>;
@@ -138,21 +134,19 @@ export class CronScheduler {
   }
 
   private async launch({ run, mode }: Attempt, { site, job }: SiteJob, nodeId: string): Promise<void> {
-    const { runners, www, phpIniDirectory } = this.options;
+    const { runners, www, inSandbox } = this.options;
     this.attempts.delete(keyOf(run));
     try {
       const runner = await runners.start({
         run,
         mode,
         nodeId,
-        uid: site.uid,
         home: `${www}/${site.user}`,
-        command: withDatabaseSocket(job.command, site.databaseServiceId),
+        command: job.command,
         timeZone: job.timeZone,
         timeLimitSeconds: job.timeLimitSeconds,
         outputBytes: CRON_OUTPUT_BYTES,
-        cgroupFiles: this.options.cgroupFilesOf?.(site.user) ?? [],
-        ...(phpIniDirectory === undefined ? {} : { phpIniDirectory }),
+        inSandbox: (command) => inSandbox(site.user, command),
       });
       this.active.set(keyOf(run), { runner, mode, reported: 'nothing' });
     } catch (error) {

@@ -1,12 +1,12 @@
 import { cronRunReport, type ServedSite } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { CronRunners } from '#libs/host';
-import { mailDirectoryOf, SITES_FOLDER, WEB_RUN_DIRECTORY } from '#libs/sites';
+import { SITES_FOLDER } from '#libs/sites';
 import type { FeatureContext } from '../../context.js';
 import type { Feature } from '../../feature.js';
 import { ReportBuffer } from '../../reports/report-buffer.js';
 import type { StoreStates } from '../../storage/store-states.js';
-import { CronScheduler } from './cron-scheduler.js';
+import { CronScheduler, type CronSchedulerOptions } from './cron-scheduler.js';
 
 const MAX_UNSENT_RUNS = 2000;
 const NO_SITES: readonly ServedSite[] = [];
@@ -14,7 +14,7 @@ const NO_SITES: readonly ServedSite[] = [];
 export function cronFeature(
   context: FeatureContext,
   stores: StoreStates,
-  sites: { readonly cgroupFilesOf: (user: string) => readonly string[] },
+  sites: Pick<CronSchedulerOptions, 'inSandbox'>,
 ) {
   const { directory, member, isCopy, document, outbox, clock, log } = context;
   const file = { name: 'cron-runs.json', schema: cronRunReport, maxCount: MAX_UNSENT_RUNS };
@@ -31,8 +31,7 @@ export function cronFeature(
     runners: new CronRunners(directory.pathOf('cron')),
     stores,
     www: SITES_FOLDER,
-    phpIniDirectory: mailDirectoryOf({ run: WEB_RUN_DIRECTORY }),
-    cgroupFilesOf: sites.cgroupFilesOf,
+    inSandbox: sites.inSandbox,
     report: (run) => {
       unsent.add({ ...run, at: clock.now().toISOString() });
       outbox.pump();

@@ -1,5 +1,5 @@
-import { existsSync } from 'node:fs';
-import { chown, mkdir, readFile, rm, utimes, writeFile } from 'node:fs/promises';
+import { existsSync, readFileSync } from 'node:fs';
+import { mkdir, readFile, rm, utimes, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -9,11 +9,11 @@ import { canServe, WebRig } from '../../testing/web-rig.js';
 
 const SOON = { timeout: 30_000, interval: 100 };
 const PAGES = {
-  'index.php': '<?php echo posix_getppid();',
+  // Names the master. Its pid is the same in every sandbox.
+  'index.php': '<?php echo posix_getppid(), " ", @explode(" ", file_get_contents("/proc/2/stat"))[21];',
   'ini.php': '<?php echo ini_get($_GET["name"]);',
   'cached.php': '<?php echo implode(" ", array_keys(opcache_get_status()["scripts"]));',
   'shell.php': '<?php echo shell_exec($_GET["line"]);',
-  'session.php': '<?php session_start(["gc_divisor" => 1]);',
   // Runs until the test lets it end.
   'wait.php': '<?php touch("../tmp/began"); while (!file_exists("../tmp/end")) usleep(20000); echo "finished";',
   // Both end on their own, also without a limit.
@@ -80,7 +80,7 @@ describe.skipIf(!canServe)('PHP-FPM of each site', { timeout: 60_000 }, () => {
     // The search for .htaccess files also runs as the site's user.
     await expect.poll(() => Promise.all([shop, blog].map(processesOf)), SOON).toEqual([0, 0]);
     const pages = await Promise.all([1, 2, 3, 4].map(() => body(shop)));
-    expect([...new Set(pages)]).toEqual([expect.stringMatching(/^\d+$/)]);
+    expect([...new Set(pages)]).toEqual([expect.stringMatching(/^\d+ \d+$/)]);
     await expect.poll(() => processesOf(blog), SOON).toBe(0);
   });
 
@@ -92,7 +92,8 @@ describe.skipIf(!canServe)('PHP-FPM of each site', { timeout: 60_000 }, () => {
     const name = `/tmp/${ulid()}`;
     expect(await shell(shop, `echo own > ${name}; cat ${name}`)).toBe('own\n');
     expect([await shell(blog, `cat ${name}`), existsSync(name)]).toEqual(['', false]);
-    expect(await shell(blog, 'stat -c %u /proc/[0-9]* | sort -u')).toBe(`${blog.uid}\n`);
+    // The first process belongs to bubblewrap.
+    expect(await shell(blog, 'stat -c %u /proc/[0-9]* | sort -u')).toBe(`0\n${blog.uid}\n`);
   });
 
   it('applies new settings beside a running request, and leaves other sites alone', async () => {
@@ -113,10 +114,10 @@ describe.skipIf(!canServe)('PHP-FPM of each site', { timeout: 60_000 }, () => {
     expect([await finish(), await body(blog)]).toEqual(['finished', masterOfBlog]);
   });
 
-  it('has open_basedir unless the site switches it off', async () => {
-    await rig.serve({ ...shop, phpSettings: { openBasedir: false } }, blog);
-    await expect.poll(() => body(shop, '/ini.php?name=open_basedir'), SOON).toBe('');
-    expect(await body(blog, '/ini.php?name=open_basedir')).toContain('/usr/share/php/');
+  it('has open_basedir only if the site switches it on', async () => {
+    await rig.serve({ ...shop, phpSettings: { openBasedir: true } }, blog);
+    await expect.poll(() => body(shop, '/ini.php?name=open_basedir'), SOON).toContain('/usr/share/php/');
+    expect(await body(blog, '/ini.php?name=open_basedir')).toBe('');
   });
 
   it('serves only the document root', async () => {
@@ -124,15 +125,6 @@ describe.skipIf(!canServe)('PHP-FPM of each site', { timeout: 60_000 }, () => {
     await expect.poll(() => body(blog, '/storage/app.log'), SOON).toBe(`${rig.places.www}/default/html/public`);
     await rig.serve(shop, blog);
     await expect.poll(() => body(blog, '/storage/app.log'), SOON).toBe('private');
-  });
-
-  it('removes expired sessions', async () => {
-    const expired = join(rig.homeOf(shop), 'tmp/sess_expired');
-    await writeFile(expired, '');
-    await chown(expired, shop.uid, shop.uid);
-    await utimes(expired, 1000, 1000);
-    await rig.get(shop, '/session.php');
-    expect(existsSync(expired)).toBe(false);
   });
 
   it('reports a site whose workers are all busy', async () => {
@@ -160,13 +152,12 @@ describe.skipIf(!canServe)('PHP-FPM of each site', { timeout: 60_000 }, () => {
       run: { siteId: shop.id, jobId: ulid(), dueMs: Date.now(), trigger: 'request' },
       mode: 'claim',
       nodeId: ulid(),
-      uid: shop.uid,
-      home: rig.homeOf(shop),
+      home: join(rig.places.www, shop.user),
       command: 'cat /proc/self/cgroup > tmp/cgroup',
       timeZone: 'UTC',
       timeLimitSeconds: 30,
       outputBytes: 100,
-      cgroupFiles: rig.part.cgroupFilesOf(shop.user),
+      inSandbox: (command) => rig.part.sandboxes.wrap(shop.user, command),
     });
     await expect.poll(async () => (await runners.inspect(runner)).isAlive, SOON).toBe(false);
     expect(await readFile(join(rig.homeOf(shop), 'tmp/cgroup'), 'utf8')).toBe(
@@ -188,7 +179,10 @@ describe.skipIf(!canServe)('PHP-FPM of each site', { timeout: 60_000 }, () => {
     process.kill(pid, 'SIGUSR2');
     await waitForNewMaster(shop, former);
     expect([await finish(), await launcherPid()]).toEqual(['finished', pid]);
-    process.kill(Number(await body(blog)), 'SIGKILL');
+    await body(blog);
+    const pids = (await rig.port.processesOf(new Set([blog.uid]))).map((one) => one.pid);
+    const masters = pids.filter((one) => readFileSync(`/proc/${one}/cmdline`, 'utf8').includes('master process'));
+    for (const master of masters) process.kill(master, 'SIGKILL');
     await expect.poll(() => processesOf(blog), SOON).toBe(0);
     expect((await rig.get(blog)).status).toBe(200);
   });
@@ -245,7 +239,7 @@ describe.skipIf(!canServe)('PHP-FPM of each site', { timeout: 60_000 }, () => {
     const start = { env: {}, cwd: '/', logFile: join(state, 'log/former.log'), marker: basename(file), unit: null };
     const shared = await processes.start({ program, args: ['--fpm-config', file], ...start });
     await rig.port.setLink(join(run, 'doors/shop.sock'), socket);
-    await expect.poll(() => body(shop), SOON).toBe(String(shared.pid));
+    await expect.poll(() => body(shop), SOON).toMatch(new RegExp(`^${shared.pid} `));
     await rig.restartAgent();
     expect((await rig.serve(shop, blog)).failures).toEqual([]);
     await expect.poll(() => processes.isAlive(shared), SOON).toBe(false);

@@ -1,14 +1,17 @@
-import { renderLauncherTable, type LaunchedPool, type SitePort } from '#libs/host';
+import { renderLauncherTable, sandboxEntryOf, type LaunchedPool, type SitePort } from '#libs/host';
 import {
+  apacheCertificateOf,
   apacheNameOf,
   poolsDirectoryOf,
   renderApache,
   renderPhpFpm,
+  sandboxDirectoryOf,
   WEB_USER,
   type PhpPool,
   type SiteApache,
   type WebPlaces,
 } from '#libs/sites';
+import type { Sandboxes } from '../sandbox/sandboxes.js';
 
 const IDLE_SECONDS = 300;
 
@@ -24,30 +27,35 @@ export class PhpPools {
   constructor(
     private readonly port: SitePort,
     private readonly places: WebPlaces,
-    private readonly cgroupFilesOf: (user: string) => readonly string[],
+    private readonly sandboxes: Pick<Sandboxes, 'isAvailable' | 'versionOf'>,
   ) {
     this.directory = poolsDirectoryOf(places);
   }
 
-  socketOf(user: string): string {
-    return `${this.directory}/${user}.sock`;
+  /** The names under which ss(8) may list a site's socket. The second is that of release 0.3. */
+  listSocketNames({ user, uid }: Pick<PhpPool, 'user' | 'uid'>): string[] {
+    return [`${this.directory}/${uid}.bound`, `${this.directory}/${user}.sock`];
   }
 
   /** Writes the configurations that have changed, and returns the launcher's table. */
   async write(pools: readonly PhpPool[], apaches: readonly SiteApache[]): Promise<string> {
+    const { run } = this.places;
     const launched: LaunchedPool[] = [
       ...pools.map((pool) => ({
         ...pool,
         configuration: renderPhpFpm(pool, this.places),
         opcacheMegabytes: pool.settings.opcacheMegabytes ?? null,
-        cgroupFiles: this.cgroupFilesOf(pool.user),
+        sandboxVersion: this.sandboxes.versionOf(pool.user),
+        readPaths: [`${this.directory}/${pool.user}.conf`],
       })),
       ...apaches.map((apache) => ({
         ...apache,
         user: apacheNameOf(apache.user),
         configuration: renderApache(apache, this.places),
         opcacheMegabytes: null,
-        cgroupFiles: this.cgroupFilesOf(apache.user),
+        sandboxVersion: this.sandboxes.versionOf(apache.user),
+        // Apache follows the link to the site's PHP, which leads elsewhere while the site is paused.
+        readPaths: [this.directory, `${run}/doors`, `${run}/waiting`, apacheCertificateOf(this.places)],
       })),
     ];
     const present = await this.port.entries(this.directory);
@@ -58,7 +66,8 @@ export class PhpPools {
     }
     const logDirectory = phpLogDirectoryOf(this.places);
     const settings = { poolsDirectory: this.directory, logDirectory, webUser: WEB_USER, idleSeconds: IDLE_SECONDS };
-    return renderLauncherTable(settings, launched);
+    const sandboxEntry = sandboxEntryOf(sandboxDirectoryOf(this.places));
+    return renderLauncherTable({ ...settings, sandboxEntry, hasSandboxes: this.sandboxes.isAvailable }, launched);
   }
 
   /** Removes the configuration and the log of all programs except these. */

@@ -7,6 +7,9 @@ export function findPhpProgram({ phpFpm }: WebPrograms, { phpSettings }: ServedS
   return (version === undefined ? [...phpFpm.values()].at(-1) : phpFpm.get(version)) ?? null;
 }
 
+/** Returns the directory that has `fpm` and `cli` with the settings of this PHP-FPM's version. */
+export const findPhpSettingsDirectory = (phpFpm: string): string => `/etc/php/${phpFpm.replace(/^.*php-fpm/, '')}`;
+
 /** Says which package a site needs and this node lacks. Null if none is missing. */
 export function describeMissingProgram(programs: WebPrograms, site: ServedSite): string | null {
   if (lacksPhp(programs, site)) return describeMissingPhp(site);

@@ -7,9 +7,10 @@ import {
   mailDirectoryOf,
   PURGE_FILE_VARIABLE,
   purgeFileOf,
+  storeLinksOf,
   type WebPlaces,
 } from '#libs/sites';
-import { findPhpProgram } from '../php/php-versions.js';
+import { findPhpProgram, findPhpSettingsDirectory } from '../php/php-versions.js';
 
 export interface SandboxCircumstances {
   readonly places: WebPlaces;
@@ -52,13 +53,10 @@ export function describeSandbox(site: ServedSite, circumstances: SandboxCircumst
   const phpFpm = findPhpProgram(programs, site);
   const purgeFiles = site.usesPageCache === true ? [purgeFileOf(places, user)] : [];
   const sharedPaths = [mailDirectoryOf(places), DATABASE_RUN_DIRECTORY];
-  const parents = [home, storesFolder, ...sharedPaths, ...purgeFiles].flatMap(listParents);
   return {
     ...basics,
     mounts: [
-      // bubblewrap would create the parents of mount points for root alone.
-      ...[...new Set([...parents, SITE_FILES, PHP_INI_DIRECTORY, SCRIPT_CACHE])].map((path) => ['--dir', path]),
-      ['--ro-bind-try', `${places.run}/store-links`, storesFolder],
+      ['--ro-bind-try', storeLinksOf(places), storesFolder],
       ...sharedPaths.map((path) => ['--ro-bind-try', path, path]),
       ...purgeFiles.map((path) => ['--bind-try', path, path]),
       site.databaseServiceId === undefined
@@ -135,11 +133,7 @@ function chooseSendmail({ usesMailRelay, programs, places }: SandboxCircumstance
 
 /** The files whose change makes compiled scripts invalid. An upgrade of an extension changes its directory in `/usr/lib/php`. */
 function listPhpFiles(phpFpm: string): string[] {
-  const settings = `/etc/php/${phpFpm.replace(/^.*php-fpm/, '')}`;
+  const settings = findPhpSettingsDirectory(phpFpm);
   const ofInterface = (name: string): string[] => [`${settings}/${name}/php.ini`, `${settings}/${name}/conf.d`];
   return [phpFpm, '/usr/lib/php', ...ofInterface('fpm'), ...ofInterface('cli')];
 }
-
-/** Lists the directories above a path, from the top. */
-const listParents = (path: string): string[] =>
-  dirname(path) === '/' ? [] : [...listParents(dirname(path)), dirname(path)];

@@ -1,3 +1,4 @@
+import { dirname } from 'node:path';
 import type { ObservedPhp, ServedSite } from '#libs/contracts';
 import {
   type CommandLine,
@@ -8,7 +9,13 @@ import {
   type SitePort,
   type WebPrograms,
 } from '#libs/host';
-import { mailDirectoryOf, sandboxDirectoryOf, scriptCacheDirectoryOf, type WebPlaces } from '#libs/sites';
+import {
+  mailDirectoryOf,
+  type PhpSurroundings,
+  sandboxDirectoryOf,
+  scriptCacheDirectoryOf,
+  type WebPlaces,
+} from '#libs/sites';
 import { oneLine } from '../../shared/one-line.js';
 import { describeSandbox, listProgramVariables } from './describe-sandbox.js';
 
@@ -22,15 +29,19 @@ export interface SandboxesOptions {
 
 /** Writes the entry program and the description of each site's sandbox (ADR 0056). It starts no process. */
 export class Sandboxes {
+  readonly places: WebPlaces;
   private readonly directory: string;
   private readonly node: SandboxPort;
   /** The text of each file that was written, by its path below the directory. */
   private readonly written = new Map<string, string>();
   private stores = new Map<string, string>();
+  private longCachingMounts: ReadonlySet<string> = new Set();
+  private readonly sitesWithSessionFiles = new Set<string>();
   /** Undefined until the first sites have been applied. */
   private obstacle: string | null | undefined;
 
   constructor(private readonly options: SandboxesOptions) {
+    this.places = options.places;
     this.directory = sandboxDirectoryOf(options.places);
     this.node = options.port.sandboxes(this.directory);
   }
@@ -43,9 +54,11 @@ export class Sandboxes {
     const { port, places } = this.options;
     const scriptCacheFolder = scriptCacheDirectoryOf(places);
     // A sandbox binds the mail directory when it starts, and the relay may come later.
-    for (const folder of [this.directory, `${this.directory}/sites`, mailDirectoryOf(places), scriptCacheFolder])
+    for (const folder of [this.directory, mailDirectoryOf(places), dirname(scriptCacheFolder)])
       await port.makeFolder(folder);
+    for (const folder of [`${this.directory}/sites`, scriptCacheFolder]) await port.makeUnlistedFolder(folder);
     this.obstacle = await this.node.findObstacle();
+    this.longCachingMounts = await port.listLongCachingMounts();
     const present = await port.entries(`${this.directory}/sites`);
     if (present.size === 0) this.written.clear();
     await this.write('enter.pl', ENTER_SANDBOX_SCRIPT);
@@ -78,7 +91,7 @@ export class Sandboxes {
   }
 
   async clear(): Promise<void> {
-    await this.node.clear();
+    await this.node.clear(scriptCacheDirectoryOf(this.places));
     this.written.clear();
     this.stores.clear();
     this.obstacle = undefined;
@@ -99,8 +112,18 @@ export class Sandboxes {
     return `${this.written.get('common') ?? ''}${this.written.get(`sites/${user}`) ?? ''}`;
   }
 
-  listVariables(site: ServedSite): Record<string, string> {
-    return listProgramVariables(site, { places: this.options.places, isSandboxed: this.isAvailable });
+  /** From the next full check on, the site's PHP leaves the removal of old sessions to the agent. */
+  noteSessionFiles(siteId: string): void {
+    this.sitesWithSessionFiles.add(siteId);
+  }
+
+  describeForPhp(site: ServedSite): PhpSurroundings {
+    const { places, storesFolder } = this.options;
+    const isSandboxed = this.isAvailable;
+    // On a mount of release 0.3, only the opening of a script shows in time that another node has changed it.
+    const cachesLinks = site.cachesLinks === true && !this.longCachingMounts.has(`${storesFolder}/${site.store}`);
+    const variables = listProgramVariables(site, { places, isSandboxed });
+    return { isSandboxed, cachesLinks, variables, hasSessionFiles: this.sitesWithSessionFiles.has(site.id) };
   }
 
   report(): Pick<ObservedPhp, 'unsandboxedBecause'> {

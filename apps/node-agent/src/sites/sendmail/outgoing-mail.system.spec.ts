@@ -6,10 +6,9 @@ import { text } from 'node:stream/consumers';
 import { SMTPServer } from 'smtp-server';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { type ServedMailRelay, type ServedSite, withDatabaseSocket } from '#libs/contracts';
+import { type ServedMailRelay, type ServedSite } from '#libs/contracts';
 import { freePort } from '#libs/testing';
 import { CronRunners } from '#libs/host';
-import { mailDirectoryOf } from '#libs/sites';
 import { canServe, WebRig } from '../../testing/web-rig.js';
 
 const hasPostfix = existsSync('/usr/sbin/postdrop');
@@ -26,6 +25,14 @@ const PAGES = {
     fwrite($sendmail, "To: list@example.org\\nSubject: News\\n\\nHello\\n");
     echo pclose($sendmail);`,
   'direct.php': '<?php system("echo Hello | /usr/sbin/sendmail ada@example.org", $status); echo $status;',
+  // Laravel and Symfony Mailer do this by default.
+  'smtp.php': String.raw`<?php
+    $sendmail = proc_open("/usr/sbin/sendmail -bs -i", [["pipe", "r"], ["pipe", "w"]], $pipes);
+    $lines = ["EHLO shop", "MAIL FROM:<orders@shop.example>", "RCPT TO:<smtp@example.org>", "DATA", "Subject: Hi\r\n\r\n..dot\r\n.", "QUIT"];
+    foreach ([null, ...$lines] as $line) {
+      if ($line !== null) fwrite($pipes[0], "$line\r\n");
+      echo substr(fgets($pipes[1]), 0, 4);
+    }`,
   'path.php': '<?php echo ini_get("sendmail_path");',
 };
 
@@ -98,6 +105,12 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
     ]);
   });
 
+  it('takes what is given to /usr/sbin/sendmail, also as SMTP', async () => {
+    expect((await rig.get(shop, '/smtp.php')).body).toBe('220 250 250 250 354 250 221 ');
+    expect(received.at(-1)).toMatchObject({ from: 'orders@shop.example', to: ['smtp@example.org'] });
+    expect(received.at(-1)?.message).toMatch(/\r\n\.dot\r\n$/);
+  });
+
   it('stops at the limit of that site alone, and reports that', async () => {
     expect(await send(blog, 'a@example.org, b@example.org')).toBe('sent');
     expect(await send(blog, 'c@example.org, d@example.org')).toBe('refused');
@@ -107,18 +120,17 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
       .toMatchObject([{ siteId: blog.id, limit: 'mailsPerHour' }]);
   });
 
-  it.skipIf(!existsSync('/usr/bin/php'))('also works in a cron job of a site with a database', async () => {
+  it.skipIf(!existsSync('/usr/bin/php'))('also works in a cron job', async () => {
     await new CronRunners(join(rig.root, 'cron')).start({
       run: { siteId: shop.id, jobId: ulid(), dueMs: Date.now(), trigger: 'request' },
       mode: 'claim',
       nodeId: ulid(),
-      uid: shop.uid,
-      home: rig.homeOf(shop),
-      command: withDatabaseSocket('php html/cron.php', ulid()),
+      home: join(rig.places.www, shop.user),
+      command: 'php html/cron.php',
       timeZone: 'UTC',
       timeLimitSeconds: 30,
       outputBytes: 100,
-      phpIniDirectory: mailDirectoryOf(rig.places),
+      inSandbox: (command) => rig.part.sandboxes.wrap(shop.user, command),
     });
     await expect.poll(() => received.at(-1)?.to, SOON).toEqual(['cron@example.org']);
   });

@@ -1,7 +1,7 @@
 import { readlink } from 'node:fs/promises';
-import { databaseSocketPath, type ServedSite, type WordpressInstallation } from '#libs/contracts';
+import { type ServedSite, type WordpressInstallation } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { embedFile, type CommandRunner, inCgroups, type SitePort, wrapCommand } from '#libs/host';
+import { embedFile, type CommandLine, type CommandRunner, type SitePort, wrapCommand } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import type { ImportDirectory } from '../../shared/import-directory.js';
 import { importSite } from '../../site-imports/files/import-site.js';
@@ -13,7 +13,7 @@ export interface WordpressInstallerOptions {
   readonly sites: () => readonly ServedSite[];
   readonly port: Pick<SitePort, 'programs' | 'makeFolderAs'>;
   readonly commands: CommandRunner;
-  readonly cgroupFilesOf: (user: string) => readonly string[];
+  readonly inSandbox: (user: string, command: CommandLine) => CommandLine;
   readonly www: string;
   readonly clock: Clock;
 }
@@ -49,7 +49,7 @@ export class WordpressInstaller {
   }
 
   private async waitForSite(user: string): Promise<ServedSite> {
-    const { sites, port, www, clock } = this.options;
+    const { sites, port, commands, inSandbox, www, clock } = this.options;
     const untilMs = clock.monotonicMs() + PATIENCE_SECONDS * 1000;
     for (;;) {
       try {
@@ -58,6 +58,7 @@ export class WordpressInstaller {
         // The first call fails until the site is linked, and the second until its directory exists on the store.
         await readlink(`${www}/${user}`);
         await port.makeFolderAs(site.uid, `${www}/${user}/tmp`);
+        await commands.run(inSandbox(user, { program: 'true', args: [] }));
         return site;
       } catch (error) {
         if (clock.monotonicMs() > untilMs)
@@ -68,17 +69,16 @@ export class WordpressInstaller {
   }
 
   private async runScript(site: ServedSite, input: object): Promise<void> {
-    const { port, commands, cgroupFilesOf } = this.options;
+    const { port, commands, inSandbox } = this.options;
     const programs = await port.programs();
     // Debian's PHP-FPM depends on the command line program of the same version.
     const program = findPhpProgram(programs, site)?.replace('/sbin/php-fpm', '/bin/php');
     if (program === undefined)
       throw new DomainError('conflict', describeMissingProgram(programs, site) ?? 'PHP is off.');
-    const socket = databaseSocketPath(site.databaseServiceId ?? '');
-    const php = { program, args: ['-d', `mysqli.default_socket=${socket}`, '-r', INSTALL_SCRIPT] };
-    const asUser = wrapCommand(php, { user: { uid: site.uid, gid: site.uid }, deathSignal: 'KILL' });
+    // The scripts are about to move, so their compiled form would never be used.
+    const php = { program, args: ['-d', 'opcache.enable_cli=0', '-r', INSTALL_SCRIPT] };
     const { stdout, stderr } = await commands.run({
-      ...inCgroups(asUser, cgroupFilesOf(site.user)),
+      ...wrapCommand(inSandbox(site.user, php), { deathSignal: 'KILL' }),
       stdin: JSON.stringify(input),
       timeoutMs: INSTALL_MS,
       expectedExitCodes: [0, 1, 255],

@@ -12,7 +12,8 @@ export const sitePhp = {
     emptyIsDefault: 'An empty field uses the default.',
     displayErrors: 'Show PHP errors to visitors',
     openBasedir: 'Limit file functions to the site’s directory (open_basedir)',
-    openBasedirHelp: 'WordPress is much faster without this limit. Other sites stay out of reach either way.',
+    openBasedirHelp:
+      'The site’s sandbox already hides other sites and the node’s files. WordPress is much slower with this limit.',
     shown: 'Yes',
     cachesLinks: 'Remember where symbolic links lead',
     cachesLinksHelp:
@@ -59,6 +60,7 @@ export const sitePhp = {
     },
     reachedAt: (node: string, time: string) => `Last on ${node}, ${time}`,
     unenforced: 'The limits on memory, CPU and processes are not enforced everywhere',
+    unsandboxed: 'The site does not run in a sandbox everywhere',
   },
   pageCache: {
     title: 'Page cache',

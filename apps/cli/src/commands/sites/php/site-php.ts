@@ -50,8 +50,8 @@ export const withPhpFlags = (command: Command): Command =>
     .option('--php-sessions <duration>', 'lifetime of unused sessions, such as 4h, or "default"', orDefault(duration))
     .option('--php-errors', 'show PHP errors to visitors')
     .option('--no-php-errors', 'hide PHP errors from visitors')
-    .option('--php-open-basedir', "limit PHP's file functions to the site's directory (the default)")
-    .option('--no-php-open-basedir', 'rely on file permissions alone, which is faster')
+    .option('--php-open-basedir', "limit PHP's file functions to the site's directory, which is slower")
+    .option('--no-php-open-basedir', 'do not set open_basedir (the default on nodes with sandboxes)')
     .option(
       '--php-link-cache',
       'let PHP remember where symbolic links lead, which is faster (the default for new sites)',

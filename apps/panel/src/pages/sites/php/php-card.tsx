@@ -12,7 +12,24 @@ import { LIMIT_NAMES, LimitsDialog, PhpDialog, SETTING_NAMES } from './php-dialo
 type Site = Schemas['SiteView'];
 const t = texts.sitePhp;
 
-function Notices({ limitHits, unenforcedOn }: Schemas['SitePhpStatusView']): ReactElement {
+function NodeNotice({
+  title,
+  nodes,
+}: {
+  title: string;
+  nodes: Schemas['UnenforcedLimitsView'][];
+}): ReactElement | null {
+  if (nodes.length === 0) return null;
+  return (
+    <Alert isInline isPlain component="h3" variant="info" title={title}>
+      {nodes.map(({ node, reason }) => (
+        <p key={node}>{`${node}: ${reason}`}</p>
+      ))}
+    </Alert>
+  );
+}
+
+function Notices({ limitHits, unenforcedOn, unsandboxedOn }: Schemas['SitePhpStatusView']): ReactElement {
   const newest = LIMIT_NAMES.flatMap((name) => limitHits.find(({ limit }) => limit === name) ?? []);
   return (
     <>
@@ -21,13 +38,8 @@ function Notices({ limitHits, unenforcedOn }: Schemas['SitePhpStatusView']): Rea
           {t.reachedAt(node, exactly(at))}
         </Alert>
       ))}
-      {unenforcedOn.length > 0 && (
-        <Alert isInline isPlain component="h3" variant="info" title={t.unenforced}>
-          {unenforcedOn.map(({ node, reason }) => (
-            <p key={node}>{`${node}: ${reason}`}</p>
-          ))}
-        </Alert>
-      )}
+      <NodeNotice title={t.unenforced} nodes={unenforcedOn} />
+      <NodeNotice title={t.unsandboxed} nodes={unsandboxedOn} />
     </>
   );
 }

@@ -65,14 +65,15 @@ export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
   const [documentRoot, setDocumentRoot] = useState(site.spec.documentRoot);
   const [version, setVersion] = useState(present.version ?? '');
   const [displayErrors, setDisplayErrors] = useState(present.displayErrors ?? false);
-  const [openBasedir, setOpenBasedir] = useState(present.openBasedir ?? true);
+  const [hadOpenBasedir] = useState(present.openBasedir ?? site.status.php.unsandboxedOn.length > 0);
+  const [openBasedir, setOpenBasedir] = useState(hadOpenBasedir);
   const [cachesLinks, setCachesLinks] = useState(site.spec.cachesLinks);
   const { changed, fieldOf } = useNumbers(SETTING_NAMES, present);
   const phpSettings = {
     ...changed,
     ...(version === (present.version ?? '') ? {} : { version: version || null }),
     ...(displayErrors === (present.displayErrors ?? false) ? {} : { displayErrors }),
-    ...(openBasedir === (present.openBasedir ?? true) ? {} : { openBasedir }),
+    ...(openBasedir === hadOpenBasedir ? {} : { openBasedir }),
   };
   const versions = [...new Set(['', ...site.status.php.versions, version])];
   const spec = { documentRoot: documentRoot.trim(), cachesLinks, phpSettings };

@@ -1,0 +1,51 @@
+import type { ServedSite } from '#libs/contracts';
+import { scriptCacheDirectoryOf, type WebPlaces } from '#libs/sites';
+import type { FeatureContext } from '../../context.js';
+import type { Feature } from '../../feature.js';
+import { WakeableLoop } from '../../shared/wakeable-loop.js';
+import type { StoreStates } from '../../storage/store-states.js';
+import { phpLogDirectoryOf } from './php-pools.js';
+import { ScriptCaches } from './script-caches.js';
+import { SessionCleaner, type SessionCleanerOptions } from './session-cleaner.js';
+
+const ROUND_MS = 60_000;
+
+/** Removes the sites' expired sessions, and limits the files of their OPcaches. */
+export function phpUpkeepFeature(
+  { host, document, clock, log }: FeatureContext,
+  stores: StoreStates,
+  sites: Pick<SessionCleanerOptions, 'inSandbox' | 'onSessionFiles'> & { readonly places: WebPlaces },
+) {
+  const { inSandbox, onSessionFiles, places } = sites;
+  const common = { port: host.sites, commands: host.commands };
+  const sessions = new SessionCleaner({ ...common, stores, inSandbox, onSessionFiles, clock, log });
+  const caches = new ScriptCaches({
+    ...common,
+    directory: scriptCacheDirectoryOf(places),
+    logDirectory: phpLogDirectoryOf(places),
+  });
+  let isStopping = false;
+  const listSites = (): readonly ServedSite[] | undefined =>
+    isStopping ? undefined : document()?.sections?.sites?.served;
+  const loops = Object.entries({
+    'session cleanup': () => sessions.cleanDueSites(() => listSites() ?? []),
+    'OPcache files': async () => {
+      const served = listSites();
+      if (served !== undefined) await caches.trim(served);
+    },
+  }).map(([name, work]) => new WakeableLoop({ name, intervalMs: ROUND_MS, clock, log, work }));
+  return {
+    start: {
+      afterApply: () => {
+        for (const loop of loops) loop.start();
+      },
+    },
+    stop: {
+      // The agent does not wait for a round, which may be waiting for a store.
+      loops: () => {
+        isStopping = true;
+        for (const loop of loops) void loop.stop();
+      },
+    },
+  } satisfies Feature;
+}
