@@ -42,6 +42,7 @@ const BESIDE = [
   'ethtool',
   'mariadb-backup',
   'nginx-light',
+  'bubblewrap',
   'knot',
   'postfix',
   'dovecot-imapd',
