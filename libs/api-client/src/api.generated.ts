@@ -8057,7 +8057,7 @@ export interface components {
             sessionLifetimeSeconds?: number | null;
             /** @description `display_errors`. */
             displayErrors?: boolean | null;
-            /** @description False removes `open_basedir`, which makes large applications faster. The default is true. */
+            /** @description Whether `open_basedir` is set, which slows large applications down. By default, it is only on nodes without sandboxes. */
             openBasedir?: boolean | null;
         };
         SiteLimitsSpec: {
@@ -8241,6 +8241,8 @@ export interface components {
             limitHits: components["schemas"]["LimitHitView"][];
             /** @description The app servers that do not enforce the limits on memory, CPU and processes. */
             unenforcedOn: components["schemas"]["UnenforcedLimitsView"][];
+            /** @description The app servers on which sites run without a sandbox. */
+            unsandboxedOn: components["schemas"]["UnenforcedLimitsView"][];
             /**
              * Format: date-time
              * @description When the manager last restarted the site's PHP: on request, or after the site's data was replaced.

@@ -470,7 +470,8 @@ describe(SitesPart.name, () => {
   });
 
   it('lets PHP cache links only on a mount that shows changes of other nodes at once', async () => {
-    const readSetting = () => /revalidate_path\] = (\d)/.exec(host.sites.shared.get('/run/web/pools/two.conf') ?? '')?.[1];
+    const readSetting = () =>
+      /revalidate_path\] = (\d)/.exec(host.sites.shared.get('/run/web/pools/two.conf') ?? '')?.[1];
     host.sites.longCachingMounts.add('/srv/stores/s1');
     await serve({ ...two, cachesLinks: true });
     expect(readSetting()).toBe('1');
