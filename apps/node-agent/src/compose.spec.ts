@@ -142,11 +142,13 @@ it('reconciles forwarding before addresses, data before roles, and writers befor
     'writer roles',
     'upload servers',
     'ACME challenges',
+    'page cache',
     'sites',
     'SMS gateway',
     'name server',
     'host monitors',
     'removal of the overlay network',
+    'plugins of the page cache',
   ]);
 });
 

@@ -43,6 +43,7 @@ import { backupsFeature } from './sites/backups/backups.feature.js';
 import { cronFeature } from './sites/cron/cron.feature.js';
 import { siteLogsFeature } from './sites/logs/site-logs.feature.js';
 import { phpUpkeepFeature } from './sites/php/php-upkeep.feature.js';
+import { pageCacheFeature } from './sites/page-cache/page-cache.feature.js';
 import { sitesFeature } from './sites/sites.feature.js';
 import { uploadsFeature } from './sites/uploads/uploads.feature.js';
 import { wordpressFeature } from './sites/wordpress/wordpress.feature.js';
@@ -76,6 +77,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     isRoleAddress: (address): boolean => redundancy.exports.gate.isGuarded(address),
   });
   const sites = await sitesFeature(context, storage.exports);
+  const pageCache = pageCacheFeature(context, storage.exports.states, sites.exports);
   const siteLogs = siteLogsFeature(context);
   const catalogue = servicesFeature(context, { byRole: (name) => redundancy.exports.identities.wants(name) });
   const redundancy = redundancyFeature(context, {
@@ -104,6 +106,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     // Logins must have stopped before the sites report that nothing writes to a paused site.
     uploadsFeature(context),
     httpsFeature(),
+    pageCache,
     sites,
     siteLogs,
     phpUpkeepFeature(context, storage.exports.states, sites.exports),
@@ -127,6 +130,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     redundancy: redundancy.exports,
     sites: sites.exports,
     siteLogs: siteLogs.exports,
+    pageCache: pageCache.exports,
     services: catalogue.exports.services,
     watchdog: watchdog.exports,
   };
@@ -141,7 +145,7 @@ export async function composeAgent(agentContext: AgentContext): Promise<Agent> {
   const { identity, renewal, copyCheck, documents, journal, outbox, clock, log, wakeReporter } = context;
   const queue = composeQueue(context, (job) => executor.execute(job));
   const isConnected = (): boolean => queue.status().isConnected;
-  const { features, firewall, loadBalancing, storage, redundancy, sites, siteLogs, services, watchdog } =
+  const { features, firewall, loadBalancing, storage, redundancy, sites, siteLogs, pageCache, services, watchdog } =
     await composeFeatures(context, queue);
 
   const reconciler = new Reconciler({
@@ -203,6 +207,7 @@ export async function composeAgent(agentContext: AgentContext): Promise<Agent> {
     confirmTerms: (holderId, terms) => redundancy.confirmTerms(holderId, terms),
     watchdogStatus: () => watchdog.status(),
     siteLogs,
+    listPurges: pageCache.listPurges,
     requestCertificate: () => renewal.request(),
     onNewMember: async () => {
       await documents.remove();

@@ -55,6 +55,7 @@ export * from './site-import.js';
 export * from './site-logs.js';
 export * from './overlay.js';
 export * from './package-sets.js';
+export * from './page-purges.js';
 export * from './commands.js';
 export * from './statistics.js';
 export * from './reports.js';

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { CRON_JOBS_PER_SITE, servedCronJob } from './cron.js';
 import { servedMailRelay } from './mail-relay.js';
+import { PURGE_PEERS_MAX, purgePeer } from './page-purges.js';
 import { DOCUMENT_ROOT_PATTERN, phpSettings, siteLimits } from './site-php.js';
 import { REDIRECTS_PER_SITE, requestSettings, servedProtectedDirectory, servedRedirect } from './site-requests.js';
 import { directoryName, siteUid } from './storage.js';
@@ -95,6 +96,8 @@ export const sitesSection = z.object({
   mailRelay: servedMailRelay.optional(),
   /** Some of the other app servers, if the cluster has several stores. Agents before release 0.3 ignore this field. */
   peerAddresses: z.array(ip).max(SITE_PEERS_MAX).optional(),
+  /** Some of the other app servers, if a site has the page cache. Agents before release 0.4 ignore this field. */
+  purgePeers: z.array(purgePeer).max(PURGE_PEERS_MAX).optional(),
 });
 
 export const observedSite = z.object({

@@ -1,4 +1,4 @@
-import { request } from 'node:https';
+import { type Agent, request } from 'node:https';
 import { nodeServerName } from '#libs/pki';
 import type { Membership } from './identity.js';
 
@@ -9,7 +9,12 @@ export interface AgentTarget {
   readonly port: number;
 }
 
-const BODY_BYTES_MAX = 4096;
+export interface AskOptions {
+  /** Keeps the connection for the next request. */
+  readonly agent?: Agent | false;
+  /** The size limit of the answer. */
+  readonly maxBytes?: number;
+}
 
 /** Sends a request to another agent over mutual TLS with the cluster's CA, and verifies that agent's node name. */
 export function askAgent(
@@ -18,6 +23,7 @@ export function askAgent(
   path: string,
   timeoutMs: number,
   body?: object,
+  { agent = false, maxBytes = 4096 }: AskOptions = {},
 ): Promise<string> {
   const { clusterId, caPem, certificatePem, keyPem } = member;
   return new Promise((resolve, reject) => {
@@ -27,7 +33,7 @@ export function askAgent(
         port,
         path,
         method: body === undefined ? 'GET' : 'POST',
-        agent: false,
+        agent,
         servername: nodeServerName(machineId, clusterId),
         ca: caPem,
         cert: certificatePem,
@@ -41,7 +47,7 @@ export function askAgent(
         response.on('data', (chunk: Buffer) => {
           size += chunk.length;
           chunks.push(chunk);
-          if (size > BODY_BYTES_MAX) outgoing.destroy(new Error(`its answer is longer than ${BODY_BYTES_MAX} bytes`));
+          if (size > maxBytes) outgoing.destroy(new Error(`its answer is longer than ${maxBytes} bytes`));
         });
         response.on('error', reject);
         response.on('end', () => {

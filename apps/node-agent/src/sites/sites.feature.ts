@@ -52,6 +52,7 @@ export async function sitesFeature(context: FeatureContext, storage: Pick<Storag
       onSessionFiles: (siteId: string) => part.sandboxes.noteSessionFiles(siteId),
       places: part.sandboxes.places,
       hasSandboxes: () => part.sandboxes.isAvailable,
+      isServing: () => part.isServing(),
       restartPhp: () => part.restartPhp(),
       drainAfterStoreMove: () => part.drainAfterStoreMove(context.document()),
       stopServersOnce,

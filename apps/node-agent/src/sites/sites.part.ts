@@ -176,6 +176,10 @@ export class SitesPart implements MachinePart {
     await this.htaccess.load();
   }
 
+  isServing(): Promise<boolean> {
+    return this.options.servers.front.isRunning();
+  }
+
   /** Returns the site fields of the node's report. */
   report(): ReturnType<SiteReports['report']> & Pick<MachineReport, 'php'> {
     const [versions, mailProblem] = [this.phpVersions, this.mail.describeProblem()];

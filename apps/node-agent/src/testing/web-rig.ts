@@ -1,16 +1,19 @@
 import { existsSync } from 'node:fs';
-import { chmod, chown, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { type OutgoingHttpHeaders, request } from 'node:http';
+import { chmod, chown, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { type IncomingHttpHeaders, type OutgoingHttpHeaders, request } from 'node:http';
 import { dirname, join } from 'node:path';
-import { text } from 'node:stream/consumers';
+import { buffer } from 'node:stream/consumers';
 import { ulid } from 'ulid';
 import type { ServedMailRelay, ServedProxy, ServedSite } from '#libs/contracts';
 import { freePort } from '#libs/testing';
 import { BackgroundProcesses, LinuxSites, SpawnRunner, type BackgroundProcess, type BackgroundStart } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
 import { poolsDirectoryOf, type WebPlaces } from '#libs/sites';
+import { throwFirstFailure } from '../machine-state/part.js';
 import { systemClock } from '../shared/clock.js';
+import { Log } from '../shared/log.js';
 import { StateDirectory } from '../shared/state-directory.js';
+import { PageCachePart } from '../sites/page-cache/page-cache.part.js';
 import { SiteRecords } from '../sites/site-records.js';
 import { SitesPart } from '../sites/sites.part.js';
 import { WaitingRoom } from '../sites/waiting-room.js';
@@ -60,6 +63,12 @@ export interface Page {
   readonly type: string | undefined;
 }
 
+export interface Answer {
+  readonly status: number;
+  readonly headers: IncomingHttpHeaders;
+  readonly body: Buffer;
+}
+
 /** A node's real web servers on a loopback port, with one local store. */
 export class WebRig {
   readonly port = new HereWithoutUsers(new SpawnRunner());
@@ -67,6 +76,7 @@ export class WebRig {
   readonly clock = { ...systemClock };
   readonly stores = new SeenStores();
   part: SitesPart;
+  pageCache: PageCachePart;
   /** The relay in the next document. */
   mailRelay: ServedMailRelay | undefined;
   /** The proxies in the next document. */
@@ -92,6 +102,7 @@ export class WebRig {
     };
     this.stores.see('s1', null);
     this.part = this.createPart();
+    this.pageCache = this.createPageCache();
   }
 
   static async create(): Promise<WebRig> {
@@ -101,19 +112,22 @@ export class WebRig {
     await mkdir(join(root, 'stores/s1'), { recursive: true });
     const proxyPorts = { http: await freePort(), https: await freePort() };
     const rig = new WebRig(root, await freePort(), await freePort(), proxyPorts);
-    await rig.part.load();
+    await rig.load();
     return rig;
   }
 
   async close(): Promise<void> {
+    await this.pageCache.stop();
     await this.part.reconcile(null);
     await rm(this.root, { recursive: true });
   }
 
   /** Replaces the part with a new one, as a restart of the agent does. */
   async restartAgent(): Promise<void> {
+    await this.pageCache.stop();
     this.part = this.createPart();
-    await this.part.load();
+    this.pageCache = this.createPageCache();
+    await this.load();
   }
 
   /** Creates a PHP site `USER.example` with these files in `html`. */
@@ -156,21 +170,53 @@ export class WebRig {
   }
 
   /** Runs the part again with the same document, as the agent does every few seconds. */
-  reconcile(): ReturnType<SitesPart['reconcile']> {
+  async reconcile(): ReturnType<SitesPart['reconcile']> {
+    throwFirstFailure((await this.pageCache.reconcile(this.document)).failures);
     return this.part.reconcile(this.document);
   }
 
-  get({ user }: ServedSite, path = '/', method = 'GET', moreHeaders: OutgoingHttpHeaders = {}): Promise<Page> {
+  async get(site: ServedSite, path = '/', method = 'GET', moreHeaders: OutgoingHttpHeaders = {}): Promise<Page> {
+    const { status, headers, body } = await this.send(site, path, method, moreHeaders);
+    return { status, body: body.toString(), type: headers['content-type'] };
+  }
+
+  send(
+    { user }: ServedSite,
+    path: string,
+    method = 'GET',
+    moreHeaders: OutgoingHttpHeaders = {},
+    timeoutMs?: number,
+  ): Promise<Answer> {
     return new Promise((resolve, reject) => {
-      const headers = { ...moreHeaders, host: `${user}.example` };
+      const headers = { host: `${user}.example`, ...moreHeaders };
       const options = { host: '127.0.0.1', port: this.httpPort, path, method, headers, agent: false };
-      request({ ...options, maxHeaderSize: 2 ** 17 }, (response) => {
-        const [status, type] = [response.statusCode ?? 0, response.headers['content-type']];
-        text(response).then((body) => resolve({ status, body, type }), reject);
+      const signal = timeoutMs === undefined ? undefined : AbortSignal.timeout(timeoutMs);
+      request({ ...options, signal, maxHeaderSize: 2 ** 17 }, (response) => {
+        const status = response.statusCode ?? 0;
+        buffer(response).then((body) => resolve({ status, headers: response.headers, body }), reject);
       })
         .on('error', reject)
         .end();
     });
+  }
+
+  /** The pid of the master process of one nginx. */
+  async readPid(name: string): Promise<number> {
+    return Number(await readFile(join(this.places.state, `${name}.pid`), 'utf8'));
+  }
+
+  private async load(): Promise<void> {
+    await this.part.load();
+    await this.pageCache.load();
+    this.pageCache.start();
+  }
+
+  private createPageCache(): PageCachePart {
+    const { port, places, stores } = this;
+    const log = new Log('error', console.error, () => new Date());
+    const node = { isServing: () => this.part.isServing(), member: () => null };
+    // Some specs make `clock` run fast, which would keep the loop of this part busy.
+    return new PageCachePart({ ...node, port, places, stores, commands: new SpawnRunner(), clock: systemClock, log });
   }
 
   private createPart(): SitesPart {

@@ -25,6 +25,7 @@ import { withholdProtectedSites } from '../requests/request-rules.js';
 import { isOn, hostNodeIdOf, livingReplica } from '../../storage/model/replica.js';
 import type { StoreEntity } from '../../storage/model/store.entity.js';
 import type { StoreUser } from '../../storage/stores/store-users.js';
+import { choosePurgePeers } from './purge-peers.js';
 import { asCopyOn, mountsOwnExport, replicaSection } from './replica-sections.js';
 import { listHeldSiteIds, type Recovery } from '../../recovery/model/recovery.js';
 
@@ -122,7 +123,14 @@ const listExternalQuotas = ({ stores, sites }: HostingView): ExternalQuotas[] =>
 
 function sitesSectionOf(machine: ViewedMachine, served: ServedSite[], view: HostingView): SitesSection {
   const { stores, machines, borrowed, mailRelay } = view;
-  const section = { served, ...(mailRelay === undefined ? {} : { mailRelay }) };
+  const purgePeers = served.some(({ usesPageCache }) => usesPageCache === true)
+    ? choosePurgePeers(machine, machines, (peer) => nearestFirst(peer, machine, borrowed))
+    : [];
+  const section = {
+    served,
+    ...(mailRelay === undefined ? {} : { mailRelay }),
+    ...(purgePeers.length === 0 ? {} : { purgePeers }),
+  };
   if (stores.length === 1) return section;
   const peerAddresses = machines
     .filter(({ id, roles }) => id !== machine.id && roles.includes('app-server'))

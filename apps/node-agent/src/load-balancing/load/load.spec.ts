@@ -179,6 +179,7 @@ describe('the load of a node and its confirmation of a holder, over TLS', () => 
         log: silent,
         onNewMember: unused,
       }),
+      listPurges: unused,
       siteLogs: { search: unused, listTraffic: unused },
       facts: unused,
       test: unused,

@@ -35,6 +35,7 @@ export interface JoinParts {
   readonly confirmTerms: JoinServerOptions['confirmTerms'];
   readonly watchdogStatus: JoinServerOptions['watchdogStatus'];
   readonly siteLogs: JoinServerOptions['siteLogs'];
+  readonly listPurges: JoinServerOptions['listPurges'];
   readonly requestCertificate: () => Promise<string>;
   readonly onNewMember: () => Promise<void>;
   readonly isConnected: () => boolean;
@@ -91,6 +92,7 @@ export function composeJoin(parts: JoinParts): { readonly joinServer: JoinServer
     confirmTerms: parts.confirmTerms,
     watchdogStatus: parts.watchdogStatus,
     siteLogs: parts.siteLogs,
+    listPurges: parts.listPurges,
     log,
   });
   const keys = composeKeyMaker(parts, offers);

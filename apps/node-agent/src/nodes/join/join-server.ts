@@ -14,6 +14,8 @@ import {
   MANAGER_WATCHDOG_PATH,
   managerEndpoints,
   MEMBER_PATHS,
+  PAGE_PURGES_PATH,
+  pagePurgesQuestion,
   pathProbeStep,
   siteLogQuestion,
   siteTrafficQuestion,
@@ -22,6 +24,7 @@ import {
   type ManagerWatchdogStatus,
   type NodeFacts,
   type NodeLoad,
+  type PagePurgesAnswer,
   type PathEnd,
   type PathProbeStep,
   type SiteLogAnswer,
@@ -57,6 +60,7 @@ export interface JoinServerOptions {
     search(question: SiteLogQuestion): Promise<SiteLogAnswer>;
     listTraffic(cursor: string): Promise<SiteTrafficAnswer>;
   };
+  readonly listPurges: (cursor: string) => Promise<PagePurgesAnswer>;
   /** Handles HTTP upgrade requests, which are used to transfer the files of sites. */
   readonly arrivals: {
     accept(request: IncomingMessage, connection: Duplex, head: Buffer): Promise<void>;
@@ -187,6 +191,9 @@ export class JoinServer {
       case MANAGER_WATCHDOG_PATH:
         this.admitMachine(request, 'when it last heard from the manager');
         return options.watchdogStatus();
+      case PAGE_PURGES_PATH:
+        this.admitMachine(request, 'for the purges of the page cache');
+        return options.listPurges((await bodyOf(request, pagePurgesQuestion)).cursor);
       case CONFIRM_TERMS_PATH:
         return this.confirmTerms(request);
       default:

@@ -157,6 +157,7 @@ describe('join', () => {
       load: () => systemLoad(null, clock).read(),
       probe: () => Promise.resolve([]),
       arrivals: { accept: () => Promise.resolve() },
+      listPurges: (cursor) => Promise.resolve({ cursor, purges: [] }),
       siteLogs: { search: () => Promise.resolve({ lines: [] }), listTraffic: (cursor) => Promise.resolve({ cursor, totals: [] }) },
     }); // prettier-ignore
     await server.start();
