@@ -49,3 +49,16 @@ export function median(values: readonly number[]): number {
   const upper = sorted[middle] ?? Number.NaN;
   return sorted.length % 2 === 1 ? upper : ((sorted[middle - 1] ?? Number.NaN) + upper) / 2;
 }
+
+/** Measures both in turns, so that a busy moment of the host affects both. The first turn only fills the caches. */
+export async function alternate(
+  measureOurs: () => Promise<number>,
+  measurePeer: () => Promise<number>,
+): Promise<Pick<Comparison, 'ours' | 'peer' | 'unit'>> {
+  const [ours, peer]: [number[], number[]] = [[], []];
+  while (ours.length <= ROUNDS) {
+    ours.push(await measureOurs());
+    peer.push(await measurePeer());
+  }
+  return { ours: ours.slice(1), peer: peer.slice(1), unit: 'ms' };
+}

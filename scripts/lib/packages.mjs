@@ -64,6 +64,7 @@ const SERVICES = [
   'openipmi.service',
   'etcd.service',
   'mariadb.service',
+  'varnish.service',
 ];
 
 /** The browser for the panel's tests. */
@@ -288,6 +289,7 @@ export const BENCH = [
   KANNEL,
   ETCD,
   { package: 'dnsperf', anyOf: ['/usr/bin/dnsperf'] },
+  { package: 'varnish', anyOf: ['/usr/sbin/varnishd'] },
   { package: 'wrk', anyOf: ['/usr/bin/wrk'] },
 ];
 

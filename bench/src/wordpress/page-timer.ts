@@ -1,7 +1,10 @@
 import type { HostingCluster } from '../../../test/scenarios/sites/hosting-cluster.js';
 import { CLIENT, type ScenarioMember } from '../../../test/scenarios/support/machines.js';
 
-/** Fetches pages from one node, past the director, whose emulated kernel would dominate the time. */
+/**
+ * Fetches pages from one node, past the director, whose emulated kernel would dominate the time. Its cookie makes each
+ * request bypass the page cache.
+ */
 export class PageTimer {
   constructor(
     private readonly cluster: HostingCluster,
@@ -10,7 +13,7 @@ export class PageTimer {
 
   /** The command that fetches these URLs. */
   curl(urls: readonly string[], atOnce: number): string[] {
-    const route = ['--connect-to', `::${this.node.ipv4}:`, '--header', 'Connection: close'];
+    const route = ['--connect-to', `::${this.node.ipv4}:`, '--header', 'Connection: close', '--cookie', 'visitor=1'];
     return [
       'curl',
       '--silent',

@@ -6,8 +6,10 @@ import { SiteClient } from '../../../test/shared/clients/site-client.js';
 import { CLIENT } from '../../../test/scenarios/support/machines.js';
 import type { ScenarioMember } from '../../../test/scenarios/support/machines.js';
 import { eventually, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
-import { againstBar, type Bench, type BenchPlace, type Comparison, ROUNDS } from '../bench.js';
+import { againstBar, alternate, type Bench, type BenchPlace, type Comparison, ROUNDS } from '../bench.js';
 import { HAND_MADE, startHandMadeWordpress } from './hand-made-wordpress.js';
+import { measureColdPage } from './cold-page.js';
+import { measurePageCache } from './page-cache.js';
 import { PageTimer } from './page-timer.js';
 
 const BLOGS = 50;
@@ -29,19 +31,6 @@ async function withCluster(
 ): Promise<Comparison[]> {
   const cluster = await HostingCluster.up(place);
   return work(cluster).finally(() => cluster.down());
-}
-
-/** Measures both in turns, so that a busy moment of the host affects both. The first turn only fills the caches. */
-async function alternate(
-  measureOurs: () => Promise<number>,
-  measurePeer: () => Promise<number>,
-): Promise<Pick<Comparison, 'ours' | 'peer' | 'unit'>> {
-  const [ours, peer]: [number[], number[]] = [[], []];
-  while (ours.length <= ROUNDS) {
-    ours.push(await measureOurs());
-    peer.push(await measurePeer());
-  }
-  return { ours: ours.slice(1), peer: peer.slice(1), unit: 'ms' };
 }
 
 async function measureInstallation(cluster: HostingCluster): Promise<Comparison> {
@@ -92,22 +81,16 @@ async function measurePages(cluster: HostingCluster): Promise<Comparison[]> {
   const installation = await measureInstallation(cluster);
   const node = await cluster.untilDatabaseIsProtected();
   const timer = new PageTimer(cluster, node);
-  await cluster.addWordpress('blog-0.example', '--automatic-https', 'disabled');
+  await cluster.addWordpress('blog-0.example', '--user', 'blog-0', '--automatic-https', 'disabled');
   await startHandMadeWordpress(cluster, node);
-  await cluster.addWordpress('open.example', '--automatic-https', 'disabled', '--no-php-open-basedir');
-  const compare = async (name: string, urls: readonly string[]): Promise<Comparison> => ({
-    name,
-    ...(await alternate(
-      () => timer.measure(urls, { atOnce: 4 }),
-      () => timer.measure(repeat(`http://${HAND_MADE.host}/`), { atOnce: 4 }),
-    )),
-    peerName: 'nginx, PHP-FPM and MariaDB by hand',
-    maxRatio: 1 / 0.9,
-  });
+  const pages = await alternate(
+    () => timer.measure(FIRST_BLOG, { atOnce: 4 }),
+    () => timer.measure(repeat(`http://${HAND_MADE.host}/`), { atOnce: 4 }),
+  );
   return [
     installation,
-    await compare('wordpress-pages', FIRST_BLOG),
-    await compare('wordpress-no-basedir', repeat('http://open.example/')),
+    { name: 'wordpress-pages', ...pages, peerName: HAND_MADE.name, maxRatio: 1 / 0.95 },
+    await measureColdPage(cluster, node, timer, 'blog-0'),
   ];
 }
 
@@ -175,7 +158,7 @@ async function measureIdleSites(cluster: HostingCluster): Promise<Comparison[]> 
   return [
     againstBar(
       { name: 'idle-sites', unit: 'MB', ours: [(await readMegabytes()) - before] },
-      200,
+      60,
       `${IDLE_SITES} idle PHP sites`,
     ),
   ];
@@ -199,8 +182,13 @@ async function measureDatabaseGap(cluster: HostingCluster): Promise<Comparison[]
 export const hostingBenches: readonly Bench[] = [
   {
     name: 'wordpress',
-    about: 'installing WordPress; its pages beside nginx, PHP-FPM and MariaDB configured by hand',
+    about: 'installing WordPress; its uncached pages beside nginx, PHP-FPM and MariaDB by hand; its first page',
     run: (place) => withCluster(place, measurePages),
+  },
+  {
+    name: 'page-cache',
+    about: 'cached pages of WordPress beside Varnish and beside uncached pages; the time of a purge',
+    run: (place) => withCluster(place, measurePageCache),
   },
   {
     name: 'neighbours',

@@ -88,6 +88,12 @@ export class HostingCluster {
     return site;
   }
 
+  async findSite(name: string): Promise<Schemas['SiteView']> {
+    const site = await this.nodes.api.byName<Schemas['SiteView']>('/sites', name);
+    expect(site !== null, `there is no site ${name}`);
+    return site;
+  }
+
   async writePage({ name, uid }: Schemas['SiteView'], file: string, text: string): Promise<void> {
     const path = join(this.directory, 'store', name, 'html', file);
     await eventually(`the directory of ${name}`, PATIENCE_MS, () => writeFile(path, text).then(() => true));

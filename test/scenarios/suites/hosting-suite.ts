@@ -7,6 +7,7 @@ import { standbyLag } from '../databases/standby-lag.js';
 import { HostingCluster } from '../sites/hosting-cluster.js';
 import { mailAbuse } from '../mail/mail-abuse.js';
 import { mailFailover } from '../mail/mail-failover.js';
+import { pageCache } from '../sites/wordpress/page-cache.js';
 import { siteIsolation } from '../sites/site-isolation.js';
 import { wordpressInstall } from '../sites/wordpress/wordpress-install.js';
 import { wordpress } from '../sites/wordpress/wordpress.js';
@@ -21,6 +22,7 @@ export const hosting: Suite<HostingCluster> = {
     cpanelImport,
     wordpressInstall,
     siteIsolation,
+    pageCache,
     { ...acme, covers: [...HOSTING, 'libs/acme'] },
     wordpress,
     databaseFailover,
