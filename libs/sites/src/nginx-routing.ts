@@ -8,6 +8,8 @@ import { word } from './word.js';
 
 /** How much of the node's disk the request bodies of one site may fill while they arrive. */
 const BODIES_MEGABYTES = 4096;
+/** For methods that seldom have a body. With HTTP/2, nginx cannot tell in advance whether they have one. */
+const SMALL_BODY_MEGABYTES = 1;
 /** How many requests may wait for one store. Each uses two of a worker's 8,192 connections. */
 const WAITING_PER_STORE = 1024;
 
@@ -24,7 +26,7 @@ export function renderRouting(
   visitor: VisitorVariables,
 ): { readonly maps: readonly string[]; readonly rule: readonly string[] } {
   const hopHeaders = renderHopHeaders(visitor);
-  const bodyLimits = new Set([DEFAULT_UPLOAD_MEGABYTES, ...sites.map(bodyLimitOf)]);
+  const bodyLimits = new Set([SMALL_BODY_MEGABYTES, DEFAULT_UPLOAD_MEGABYTES, ...sites.map(bodyLimitOf)]);
   return {
     maps: [...renderStores(sites, places), ...renderRoutes(sites), ...renderCacheMaps(sites, places), ...hopHeaders],
     rule: [
@@ -73,6 +75,8 @@ function renderRoutes(sites: readonly WebSite[]): string[] {
   default /.directorate-write-$directorate_body_limit;
   GET /.directorate-read;
   HEAD /.directorate-read;
+  DELETE /.directorate-write-${SMALL_BODY_MEGABYTES};
+  OPTIONS /.directorate-write-${SMALL_BODY_MEGABYTES};
 }
 map $directorate_store_state $directorate_uncached_location {
   default $directorate_direct_location;

@@ -157,8 +157,14 @@ export class WebRig {
     }
   }
 
-  homeOf({ user }: ServedSite): string {
-    return join(this.root, 'stores/s1', user);
+  /** Adds an empty store that works. */
+  async addStore(name: string): Promise<void> {
+    await mkdir(join(this.root, 'stores', name));
+    this.stores.see(name, null);
+  }
+
+  homeOf({ store, user }: ServedSite): string {
+    return join(this.root, 'stores', store, user);
   }
 
   serve(...served: ServedSite[]): ReturnType<SitesPart['reconcile']> {
