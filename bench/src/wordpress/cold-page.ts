@@ -46,8 +46,12 @@ export async function measureColdPage(
 /** Sums the CPU time of a process, of its descendants, and of the children that they have waited for. */
 async function readTreeCpuMs(pid: number): Promise<number> {
   const read = (file: string): Promise<string> => readFile(`/proc/${pid}/${file}`, 'utf8').catch(() => '');
-  const ticks = (await read('stat')).replace(/^.*\) /s, '').split(' ').slice(11, 15);
+  const ticks = (await read('stat'))
+    .replace(/^.*\) /s, '')
+    .split(' ')
+    .slice(11, 15);
   let ms = ticks.reduce((sum, count) => sum + Number(count), 0) * TICK_MS;
-  for (const child of (await read(`task/${pid}/children`)).match(/\d+/g) ?? []) ms += await readTreeCpuMs(Number(child));
+  for (const child of (await read(`task/${pid}/children`)).match(/\d+/g) ?? [])
+    ms += await readTreeCpuMs(Number(child));
   return ms;
 }

@@ -5,7 +5,11 @@ import type { HostingCluster } from '../../../test/scenarios/sites/hosting-clust
 import type { ScenarioMember } from '../../../test/scenarios/support/machines.js';
 import { eventually, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 
-export const HAND_MADE = { host: 'by-hand.example:8090', port: 8090, name: 'nginx, PHP-FPM and MariaDB by hand' } as const;
+export const HAND_MADE = {
+  host: 'by-hand.example:8090',
+  port: 8090,
+  name: 'nginx, PHP-FPM and MariaDB by hand',
+} as const;
 
 const renderNginx = (directory: string): string => String.raw`user www-data;
 worker_processes auto;

@@ -43,7 +43,10 @@ async function startVarnish({ nodes, directory }: HostingCluster, target: Target
 }
 
 /** Changes a page that all nodes have cached, lets PHP purge on one node, and returns when the last node shows it. */
-async function measurePurge(cluster: HostingCluster, write: (file: string, text: string) => Promise<void>): Promise<number> {
+async function measurePurge(
+  cluster: HostingCluster,
+  write: (file: string, text: string) => Promise<void>,
+): Promise<number> {
   const get = (node: ScenarioMember, path: string): Promise<string> => {
     const target = { node, port: 80, host: DOMAIN };
     return cluster.nodes.run(CLIENT, 'curl', '--silent', ...headersOf(target), '--include', urlOf(target, path));
@@ -52,7 +55,8 @@ async function measurePurge(cluster: HostingCluster, write: (file: string, text:
     eventually(
       `all nodes to answer with "${text}"`,
       PATIENCE_MS,
-      async () => (await Promise.all(APP_SERVERS.map((node) => get(node, '/note.php')))).every((page) => page.includes(text)),
+      async () =>
+        (await Promise.all(APP_SERVERS.map((node) => get(node, '/note.php')))).every((page) => page.includes(text)),
       POLL_MS,
     );
   await untilAll('X-Page-Cache: HIT');
@@ -69,7 +73,10 @@ export async function measurePageCache(cluster: HostingCluster): Promise<Compari
   await cluster.addWordpress(DOMAIN, '--user', 'blog', '--automatic-https', 'disabled');
   await startHandMadeWordpress(cluster, node);
   const ours = { node, port: 80, host: DOMAIN };
-  const [uncached, varnish] = [{ node, ...HAND_MADE }, { node, host: HAND_MADE.host, port: VARNISH_PORT }];
+  const [uncached, varnish] = [
+    { node, ...HAND_MADE },
+    { node, host: HAND_MADE.host, port: VARNISH_PORT },
+  ];
   const version = await startVarnish(cluster, varnish);
   const site = await cluster.findSite('blog');
   const write = (file: string, text: string): Promise<void> => cluster.writePage(site, file, text);

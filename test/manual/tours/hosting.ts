@@ -52,6 +52,7 @@ export const SITES: Tour = {
       before: `directorate cluster rolling-apply --min-healthy half
         directorate sites update blog --domains former-blog.example --wait`,
     },
+    { page: 'page-cache.md' },
     { page: 'php.md', sections: ['What .htaccess denies', 'Use Apache'] },
     { page: 'requests.md', before: 'directorate sites update shop --domains shop.example --wait' },
   ],

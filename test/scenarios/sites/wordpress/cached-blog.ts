@@ -58,7 +58,10 @@ export class CachedBlog {
   /** Creates or changes a post as the block editor does, and returns its id. */
   async savePost(fields: Readonly<Record<string, string>>, id?: number): Promise<number> {
     const nonce = (await this.owner.request('/wp-admin/admin-ajax.php?action=rest-nonce')).text;
-    const { status, text } = await this.owner.submit(`/wp-json/wp/v2/posts/${id ?? ''}`, { ...fields, _wpnonce: nonce });
+    const { status, text } = await this.owner.submit(`/wp-json/wp/v2/posts/${id ?? ''}`, {
+      ...fields,
+      _wpnonce: nonce,
+    });
     expect(status === 200 || status === 201, `saving a post: status ${status}: ${text.slice(-500)}`);
     return (JSON.parse(text) as { id: number }).id;
   }

@@ -101,7 +101,11 @@ async function checkWithoutManager({ nodes }: HostingCluster, blog: CachedBlog):
   const setTitle = (title: string): Promise<number> => blog.savePost({ title }, 1);
   await setTitle('Before the cut');
   await blog.untilCached(POST, 'Before the cut');
-  await nodes.run(MANAGER, 'nft', 'table inet apart { chain input { type filter hook input priority 0; iifname != lo drop; }; }');
+  await nodes.run(
+    MANAGER,
+    'nft',
+    'table inet apart { chain input { type filter hook input priority 0; iifname != lo drop; }; }',
+  );
   try {
     await setTitle('Without the manager');
     const purgeMs = await untilGone(blog, POST, 'Before the cut');
@@ -109,7 +113,11 @@ async function checkWithoutManager({ nodes }: HostingCluster, blog: CachedBlog):
 
     await nodes.cut(THIRD);
     await setTitle('While a node is unplugged');
-    await eventually('the node to be unreachable', PATIENCE_MS, async () => (await blog.visit(POST, THIRD)).status === 0);
+    await eventually(
+      'the node to be unreachable',
+      PATIENCE_MS,
+      async () => (await blog.visit(POST, THIRD)).status === 0,
+    );
     await blog.untilCached(POST, 'While a node is unplugged', APP_SERVERS.slice(0, 2));
     await nodes.reconnect(THIRD);
     const returnMs = await untilGone(blog, POST, 'Without the manager', [THIRD]);
