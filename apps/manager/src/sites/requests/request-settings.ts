@@ -14,7 +14,7 @@ export function mergeRequestSettings(
   at: string,
 ): RequestSettings {
   const given = Object.entries(written ?? {}).filter(([, value]) => value !== undefined);
-  const all = Object.entries({ ...present, ...Object.fromEntries(given) });
+  const all = Object.entries<unknown>({ ...present, ...Object.fromEntries(given) });
   const merged: RequestSettings = Object.fromEntries(all.filter(([, value]) => value !== null));
   if (merged.canonicalHost === undefined) return merged;
   const canonicalHost = toHostName(merged.canonicalHost);
