@@ -168,6 +168,15 @@ sub find_command {
   return $command_pid;
 }
 
+# Whether the first process has slept without a break for some time. On a busy node, it is slow but not stuck.
+my ($switches, $switched_at) = ('', now());
+sub is_init_stuck {
+  my $status = read_file("/proc/$init/status");
+  my $count = join ' ', $status =~ /ctxt_switches:\s*(\d+)/g;
+  ($switches, $switched_at) = ($count, now()) if $count ne $switches || $status =~ /^State:\tR/m;
+  return now() - $switched_at > $SETUP_SECONDS;
+}
+
 # Lets the caller see the end of a server, and goes on watching what is left in its sandbox.
 sub detach {
   my $pid = fork // return;
@@ -206,7 +215,7 @@ $namespace = readlink("/proc/$init/ns/pid") // 'none';
 POSIX::sigprocmask(POSIX::SIG_UNBLOCK(), $blocked);
 $0 = join ' ', 'directorate-sandbox', value('source'), $ENV{DIRECTORATE_SERVICE} // ();
 
-my ($started, $is_set_up, $has_ended, $is_retired, $kill_at, $is_unmounted) = now();
+my ($is_set_up, $has_ended, $is_retired, $kill_at, $is_unmounted);
 while (1) {
   if ($bubblewrap && waitpid($bubblewrap, POSIX::WNOHANG()) == $bubblewrap) {
     my $status = $? & 127 ? 128 + ($? & 127) : $? >> 8;
@@ -217,7 +226,7 @@ while (1) {
     detach();
   }
   exit if !$bubblewrap && !is_alive();
-  if (!$is_set_up && now() - $started > $SETUP_SECONDS && !($is_set_up = find_command()) && is_alive()) {
+  if (!$is_set_up && is_init_stuck() && !($is_set_up = find_command()) && is_alive()) {
     # Until bubblewrap is done, its namespace holds all mounts of the node. Wait for the store outside of it.
     kill 'KILL', $init, $bubblewrap // ();
     waitpid $bubblewrap, 0 if $bubblewrap;

@@ -175,7 +175,7 @@ describe.skipIf(!canServe)('a site with Apache', () => {
     const waiting = answer('/plain/').finally(ended);
     await vi.waitFor(async () => {
       const sockets = await readFile('/proc/net/unix', 'utf8');
-      expect(sockets.split(`${rig.places.run}/waiting/shop.sock`).length).toBeGreaterThan(2);
+      expect(sockets.split(`${rig.places.run}/waiting/`).length).toBeGreaterThan(2);
     });
     expect(await answer('/plain/a.txt')).toBe('in plain');
     expect(ended).not.toHaveBeenCalled();

@@ -164,6 +164,7 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
 
   it.skipIf(!hasPostfix)("fails instead of waiting for ever for Postfix's sendmail", async () => {
     expect(await send(shop)).toBe('refused');
-    expect((await rig.get(shop, '/direct.php')).body).toBe('75');
+    // Postfix's own status, 75, would count as success for mail().
+    expect((await rig.get(shop, '/direct.php')).body).toBe('1');
   });
 });
