@@ -86,7 +86,9 @@ sub describe_mount { join ' ', read_file('/proc/self/mountinfo') =~ /^($_[0]) \d
 # Adds the OPcache's files to the description. The directory's name changes with everything that makes compiled
 # scripts invalid, because PHP itself compares only the modification times of the scripts.
 sub add_script_cache {
-  my ($parent, $inside, $key, @inputs) = @{ (rows('cache'))[0] // return };
+  my ($parent, $inside, $key, $configuration, @inputs) = @{ (rows('cache'))[0] // return };
+  # PHP compiles the results of ini_get() into scripts.
+  $key .= read_file($configuration);
   for my $input (@inputs) {
     my $entries;
     my @files = opendir($entries, $input) ? map { "$input/$_" } sort grep { !/^\./ } readdir $entries : $input;

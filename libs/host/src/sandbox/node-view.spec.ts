@@ -11,7 +11,8 @@ const at = (path: string): string => join(root, path);
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'directorate-view-'));
-  for (const name of ['etc/alternatives', 'etc/ImageMagick-7', 'etc/postfix', 'run']) mkdirSync(at(name), { recursive: true });
+  for (const name of ['etc/alternatives', 'etc/ImageMagick-7', 'etc/postfix', 'run'])
+    mkdirSync(at(name), { recursive: true });
   view = new NodeView(at('sandbox'), at('etc'));
 });
 afterEach(() => rmSync(root, { recursive: true }));
@@ -33,7 +34,9 @@ it('shows only listed files and directories, and no file that the node keeps fro
   writeFileSync(at('etc/msmtprc'), 'password secret', { mode: 0o600 });
   writeFileSync(at('etc/exports'), '/srv', { mode: 0o644 });
   const targets = view.refresh().map((option) => option.at(-1));
-  expect(['/etc/ImageMagick-7', '/etc/postfix'].filter((path) => targets.includes(path))).toEqual(['/etc/ImageMagick-7']);
+  expect(['/etc/ImageMagick-7', '/etc/postfix'].filter((path) => targets.includes(path))).toEqual([
+    '/etc/ImageMagick-7',
+  ]);
   expect(['msmtprc', 'exports'].filter((name) => existsSync(at(`sandbox/etc/${name}`)))).toEqual([]);
 });
 

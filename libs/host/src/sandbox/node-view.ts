@@ -89,13 +89,14 @@ function makeDirectory(path: string): void {
 /** Follows links, such as a `resolv.conf` that leads into `/run`. A link into `/usr` stays, because it names the time zone. */
 function copyPublicFile(from: string, to: string): void {
   const found = statSync(from, { throwIfNoEntry: false });
-  if (found?.isFile() !== true || (found.mode & 0o004) === 0) return rmSync(to, { force: true });
   const target = readTarget(from);
-  if (target !== null && /^(\.\.)?\/usr\//.test(target)) return setLink(to, target);
-  replace(to, (beside) => {
-    writeFileSync(beside, readFileSync(from));
-    chmodSync(beside, 0o644);
-  });
+  if (found?.isFile() !== true || (found.mode & 0o004) === 0) rmSync(to, { force: true });
+  else if (target !== null && /^(\.\.)?\/usr\//.test(target)) setLink(to, target);
+  else
+    replace(to, (beside) => {
+      writeFileSync(beside, readFileSync(from));
+      chmodSync(beside, 0o644);
+    });
 }
 
 /** Gives `to` a link for each entry of `from`. The entry `own` leads to the site's own file of that name. */

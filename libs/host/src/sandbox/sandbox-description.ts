@@ -23,8 +23,16 @@ export interface SandboxDescription {
   readonly files: readonly { readonly path: string; readonly mode: string; readonly lines: readonly string[] }[];
   /** A server is replaced when one of these paths of the node gets another inode. */
   readonly watchedPaths: readonly string[];
-  /** The site gets an empty cache below `directory` when `key`, one of `inputs` or an entry in one of them changes. */
-  readonly scriptCache: { readonly directory: string; readonly key: string; readonly inputs: readonly string[] } | null;
+  /**
+   * The site gets an empty cache below `directory` when `key`, the text of the file `configuration`, one of `inputs`
+   * or an entry in one of them changes.
+   */
+  readonly scriptCache: {
+    readonly directory: string;
+    readonly key: string;
+    readonly configuration: string;
+    readonly inputs: readonly string[];
+  } | null;
 }
 
 export function renderRows(rows: readonly (readonly (string | number)[])[]): string {
@@ -44,7 +52,9 @@ export function renderSandboxDescription(site: SandboxDescription): string {
     ...site.mounts.map((option) => ['mount', ...option]),
     ...site.files.map(({ path, mode, lines }) => ['file', path, mode, ...lines]),
     ...site.watchedPaths.map((path) => ['watch', path]),
-    ...(cache === null ? [] : [['cache', cache.directory, SCRIPT_CACHE, cache.key, ...cache.inputs]]),
+    ...(cache === null
+      ? []
+      : [['cache', cache.directory, SCRIPT_CACHE, cache.key, cache.configuration, ...cache.inputs]]),
   ]);
 }
 

@@ -16,6 +16,7 @@ const HOUR = 3600;
 const PAGES = {
   'ini.php': '<?php echo ini_get($_GET["name"]);',
   'version.php': '<?php echo "one";',
+  'limit.php': '<?php echo ini_get("post_max_size");',
   'crash.php': '<?php posix_kill(getmypid(), 11);',
   'a/index.php': '<?php echo "release a";',
   'b/index.php': '<?php echo "release b";',
@@ -109,6 +110,13 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/bwrap'))("PHP's caches and se
       await expect.poll(() => body('/index.php'), SOON).toBe('release b');
     },
   );
+
+  it('drops the scripts into which PHP has compiled a setting that has changed', async () => {
+    await rig.serve(shop);
+    await expect.poll(() => body('/limit.php'), SOON).toBe('128M');
+    await rig.serve({ ...shop, phpSettings: { uploadLimitMegabytes: 64 } });
+    await expect.poll(() => body('/limit.php'), SOON).toBe('64M');
+  });
 
   it('takes the upload limit from a .user.ini', async () => {
     await rig.serve(shop);

@@ -5,6 +5,7 @@ import {
   accountNameFor,
   MAIL_REFUSAL,
   mailDirectoryOf,
+  poolsDirectoryOf,
   PURGE_FILE_VARIABLE,
   purgeFileOf,
   storeLinksOf,
@@ -69,7 +70,8 @@ export function describeSandbox(site: ServedSite, circumstances: SandboxCircumst
     watchedPaths: purgeFiles,
     scriptCache: {
       directory: `${circumstances.scriptCacheFolder}/${user}`,
-      key: [site.id, site.store, site.phpRestartedAt, site.hasShortTags].join(' '),
+      key: [site.id, site.store, site.phpRestartedAt, site.phpSettings?.opcacheMegabytes].join(' '),
+      configuration: `${poolsDirectoryOf(places)}/${user}.conf`,
       inputs: phpFpm === null ? [] : listPhpFiles(phpFpm),
     },
   };
