@@ -97,6 +97,7 @@ import { PublicAddresses1799600100000 } from './1799600100000-public-addresses.j
 import { Firewall1799700000000 } from './1799700000000-firewall.js';
 import { PageCache1799800000000 } from './1799800000000-page-cache.js';
 import { SiteReplacements1799800000100 } from './1799800000100-site-replacements.js';
+import { SiteShell1799810000000 } from './1799810000000-site-shell.js';
 import { SiteRequestSettings1799820000000 } from './1799820000000-site-request-settings.js';
 import { OwnerLimits1799830000000 } from './1799830000000-owner-limits.js';
 
@@ -201,6 +202,7 @@ export const MIGRATIONS = [
   Firewall1799700000000,
   PageCache1799800000000,
   SiteReplacements1799800000100,
+  SiteShell1799810000000,
   SiteRequestSettings1799820000000,
   OwnerLimits1799830000000,
 ];

@@ -128,6 +128,9 @@ export const SITES = [
 export const UPLOADS = [
   { package: 'proftpd-mod-crypto', anyOf: ['/usr/lib/proftpd/mod_sftp.so'] },
   { package: 'openssh-client', anyOf: ['/usr/bin/sftp'] },
+  SSH_SERVER,
+  { package: 'git', anyOf: ['/usr/bin/git'] },
+  { package: 'composer', anyOf: ['/usr/bin/composer'] },
   { package: 'curl', anyOf: ['/usr/bin/curl'] },
 ];
 

@@ -61,6 +61,14 @@ export class OperationFailed extends Error {
   }
 }
 
+/** Ends the program with the status of a command that it has run elsewhere. That command has already said why. */
+export class ForeignExit extends Error {
+  override readonly name = 'ForeignExit';
+  constructor(readonly exitCode: number) {
+    super(`exit status ${exitCode}`);
+  }
+}
+
 /** Invalid usage that commander's parser cannot detect, such as a missing combination of options. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';

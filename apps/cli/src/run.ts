@@ -5,7 +5,7 @@ import { DocumentsRefused } from './apply/faults.js';
 import { NotSent } from './curl.js';
 import { buildCli, type CliWorld } from './cli.js';
 import { inCliWords, placeOf } from './cli-words.js';
-import { EXIT, exitCodeOf, OperationFailed, UsageError } from './exit-codes.js';
+import { EXIT, exitCodeOf, ForeignExit, OperationFailed, UsageError } from './exit-codes.js';
 import { safeText } from './output/table.js';
 
 /** Runs one command line and returns the exit status. */
@@ -22,6 +22,7 @@ export async function run(args: readonly string[], world: CliWorld): Promise<num
     // --help, with exit code 0.
     if (error instanceof NotSent) return EXIT.done;
     if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.done : EXIT.usage;
+    if (error instanceof ForeignExit) return error.exitCode;
     for (const line of formatError(error, running)) world.streams.err(`${line}\n`);
     return exitCodeOf(error);
   }

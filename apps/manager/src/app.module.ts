@@ -42,6 +42,7 @@ import { SiteAutomationModule } from './site-automation.module.js';
 import { SiteProofsModule } from './sites/proofs/site-proofs.module.js';
 import { SitesModule } from './sites/sites.module.js';
 import { TrustedProxiesModule } from './sites/proxies/trusted-proxies.module.js';
+import { ShellModule } from './sites/shell/shell.module.js';
 import { UploadsModule } from './sites/uploads/uploads.module.js';
 import { WordpressModule } from './sites/wordpress/wordpress.module.js';
 import { SmsJournalModule } from './sms/journal/sms-journal.module.js';
@@ -77,6 +78,7 @@ export class AppModule {
         FileImportsModule,
         SiteAutomationModule,
         UploadsModule,
+        ShellModule,
         TrustedProxiesModule,
         DnsModule,
         SmsModule,

@@ -141,6 +141,7 @@ it('reconciles forwarding before addresses, data before roles, and writers befor
     'SMS pair',
     'writer roles',
     'upload servers',
+    'shells of sites',
     'ACME challenges',
     'page cache',
     'sites',

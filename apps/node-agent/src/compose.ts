@@ -44,6 +44,7 @@ import { cronFeature } from './sites/cron/cron.feature.js';
 import { siteLogsFeature } from './sites/logs/site-logs.feature.js';
 import { phpUpkeepFeature } from './sites/php/php-upkeep.feature.js';
 import { pageCacheFeature } from './sites/page-cache/page-cache.feature.js';
+import { shellFeature } from './sites/shell/shell.feature.js';
 import { sitesFeature } from './sites/sites.feature.js';
 import { uploadsFeature } from './sites/uploads/uploads.feature.js';
 import { wordpressFeature } from './sites/wordpress/wordpress.feature.js';
@@ -79,6 +80,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
   const sites = await sitesFeature(context, storage.exports);
   const pageCache = pageCacheFeature(context, storage.exports.states, sites.exports);
   const siteLogs = siteLogsFeature(context);
+  const shell = shellFeature(context, sites.exports, storage.exports);
   const catalogue = servicesFeature(context, { byRole: (name) => redundancy.exports.identities.wants(name) });
   const redundancy = redundancyFeature(context, {
     ...catalogue.exports,
@@ -104,7 +106,8 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     redundancy,
     providersFeature(context, { ...loadBalancing.exports, roleAddresses }),
     // Logins must have stopped before the sites report that nothing writes to a paused site.
-    uploadsFeature(context),
+    uploadsFeature(context, shell.exports),
+    shell,
     httpsFeature(),
     pageCache,
     sites,
@@ -131,6 +134,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     sites: sites.exports,
     siteLogs: siteLogs.exports,
     pageCache: pageCache.exports,
+    siteRuns: shell.exports.runs,
     services: catalogue.exports.services,
     watchdog: watchdog.exports,
   };
@@ -145,8 +149,19 @@ export async function composeAgent(agentContext: AgentContext): Promise<Agent> {
   const { identity, renewal, copyCheck, documents, journal, outbox, clock, log, wakeReporter } = context;
   const queue = composeQueue(context, (job) => executor.execute(job));
   const isConnected = (): boolean => queue.status().isConnected;
-  const { features, firewall, loadBalancing, storage, redundancy, sites, siteLogs, pageCache, services, watchdog } =
-    await composeFeatures(context, queue);
+  const {
+    features,
+    firewall,
+    loadBalancing,
+    storage,
+    redundancy,
+    sites,
+    siteLogs,
+    siteRuns,
+    pageCache,
+    services,
+    watchdog,
+  } = await composeFeatures(context, queue);
 
   const reconciler = new Reconciler({
     documents: {
@@ -208,6 +223,7 @@ export async function composeAgent(agentContext: AgentContext): Promise<Agent> {
     watchdogStatus: () => watchdog.status(),
     siteLogs,
     listPurges: pageCache.listPurges,
+    siteRuns,
     requestCertificate: () => renewal.request(),
     onNewMember: async () => {
       await documents.remove();

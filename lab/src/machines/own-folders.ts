@@ -10,6 +10,7 @@ const FOLDERS = [
   '/var/cache/directorate-web',
   '/run/directorate-db',
   '/run/directorate-uploads',
+  '/run/directorate-shell',
   '/var/lib/directorate-dns',
   '/run/directorate-mail',
   '/var/lib/directorate-mail',

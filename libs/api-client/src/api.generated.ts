@@ -1426,6 +1426,64 @@ export interface paths {
         patch: operations["uploadAccounts.patch"];
         trace?: never;
     };
+    "/api/v1/sites/{id}/shell": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows how to open a shell in a site by SSH, and whether that works. */
+        get: operations["siteShell.readShell"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sites/{id}/runs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Starts a command in the site's sandbox on one app server. A grant on the site is enough only if the site allows a
+         *     shell. The audit log records the program, but not its arguments.
+         */
+        post: operations["siteShell.startRun"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sites/{id}/runs/{runId}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Returns the next output of a command that you have started, and waits up to five seconds for some. Repeat the
+         *     request until `ending` is set. The command pauses while 1 MiB of its output is unread.
+         */
+        get: operations["siteShell.readRun"];
+        put?: never;
+        post?: never;
+        /** Kills a command that you have started, with all of its processes. */
+        delete: operations["siteShell.cancelRun"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/trusted-proxies": {
         parameters: {
             query?: never;
@@ -8162,6 +8220,7 @@ export interface components {
             keepsFilesOpen: boolean;
             usesPageCache: boolean;
             cachesLinks: boolean;
+            allowsShell: boolean;
         };
         /** @enum {string} */
         SiteServingState: "serving" | "suspended" | "paused" | "failed" | "waiting" | "unknown";
@@ -8495,6 +8554,12 @@ export interface components {
              */
             cachesLinks?: boolean;
             /**
+             * @description If true, the keys of the site's upload accounts open a shell by SSH, and users with a grant on the site can run
+             *     commands. Changing it needs a role with sites:write.
+             * @default false
+             */
+            allowsShell?: boolean;
+            /**
              * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
              * @default null
              */
@@ -8618,6 +8683,12 @@ export interface components {
              * @default true
              */
             cachesLinks?: boolean;
+            /**
+             * @description If true, the keys of the site's upload accounts open a shell by SSH, and users with a grant on the site can run
+             *     commands. Changing it needs a role with sites:write.
+             * @default false
+             */
+            allowsShell?: boolean;
             /**
              * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
              * @default null
@@ -8996,6 +9067,88 @@ export interface components {
              */
             tags?: string[];
             spec?: components["schemas"]["UploadAccountSpec"];
+        };
+        SiteShellView: {
+            /** @description Whether the app servers accept SSH logins for this site. */
+            state: components["schemas"]["ObservedState"];
+            /**
+             * @description The site's virtual IP. Any host name that resolves to it works, too.
+             * @example 192.0.2.80
+             */
+            address: string;
+            /** @example 2223 */
+            port: number;
+            /**
+             * @description The user names of the site's upload accounts that have a public key.
+             * @example [
+             *       "shop.ada"
+             *     ]
+             */
+            logins: string[];
+            /** @description The keys with which every node identifies itself. They are the same as for SFTP. */
+            hostKeys: components["schemas"]["UploadHostKeyView"][];
+            /** @description The site's setting `allowsShell`. */
+            isAllowed: boolean;
+            reason: string;
+        };
+        SiteRunView: {
+            /**
+             * @description The app server that runs the command.
+             * @example node-1
+             */
+            node: string;
+            id: string;
+        };
+        StartSiteRun: {
+            /**
+             * @description The program and its arguments. No shell reads them, so use `sh`, `-c` and a script for pipes or patterns.
+             * @example [
+             *       "php",
+             *       "--version"
+             *     ]
+             */
+            command: string[];
+            /**
+             * @description The working directory: absolute, or relative to the site's directory, which is the default.
+             * @example html
+             */
+            directory?: string;
+            /**
+             * Format: base64
+             * @description The command's standard input in base64, up to 256 KiB. It is not recorded, so it is the place for secrets.
+             * @default
+             */
+            stdin?: string;
+            /**
+             * @description The command is killed after this time.
+             * @default 600
+             */
+            timeoutSeconds?: number;
+        };
+        /** @enum {string} */
+        SiteRunStream: "stdout" | "stderr";
+        SiteRunOutputView: {
+            stream: components["schemas"]["SiteRunStream"];
+            /** @description The bytes in base64. */
+            data: string;
+        };
+        /**
+         * @description `revoked` means that the site was suspended, moved or deleted, or that its shell was switched off.
+         * @enum {string}
+         */
+        SiteRunEndingReason: "exited" | "timed-out" | "output-limit" | "cancelled" | "revoked";
+        SiteRunEndingView: {
+            /** @description `revoked` means that the site was suspended, moved or deleted, or that its shell was switched off. */
+            reason: components["schemas"]["SiteRunEndingReason"];
+            /** @description As a shell reports it, so 128 plus the number of a signal that ended the command. Null unless it has `exited`. */
+            exitStatus: number | null;
+        };
+        SiteRunProgressView: {
+            output: components["schemas"]["SiteRunOutputView"][];
+            /** @description The value of `after` for the next request. */
+            next: number;
+            /** @description Null until the command has ended and all of its output is returned. */
+            ending: components["schemas"]["SiteRunEndingView"] | null;
         };
         TrustedProxyStatusView: {
             /** @description All trusted networks: those of the spec, and the downloaded or built-in ones. */
@@ -17919,6 +18072,15 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
+        /** @description `node-unreachable`: The node cannot be reached. */
+        NodeUnreachable: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
         /** @description `not-acceptable`: None of the accepted media types can be served. */
         NotAcceptable: {
             headers: {
@@ -25607,6 +25769,164 @@ export interface operations {
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "siteShell.readShell": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteShellView"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "siteShell.startRun": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StartSiteRun"];
+            };
+        };
+        responses: {
+            /** @description The command has started. */
+            201: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteRunView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatchOrNodeUnreachable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "siteShell.readRun": {
+        parameters: {
+            query?: {
+                /** @description `next` of the previous response. The output before this position is discarded. */
+                after?: number;
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+                runId: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SiteRunProgressView"];
+                };
+            };
+            400: components["responses"]["InvalidInput"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
+            422: components["responses"]["NodeUnreachable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "siteShell.cancelRun": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+                runId: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The command has ended. */
+            204: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            422: components["responses"]["NodeUnreachable"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];

@@ -17,6 +17,7 @@ export const MACHINE_PARTS = [
   'copies',
   'mounts',
   'uploads',
+  'shell',
   'challenges',
   'databases',
   'site-ports',

@@ -34,6 +34,7 @@ export * from './mail-relay.js';
 export * from './mail.js';
 export * from './site-php.js';
 export * from './site-requests.js';
+export * from './site-runs.js';
 export * from './sites.js';
 export * from './challenges.js';
 export * from './cpanel.js';

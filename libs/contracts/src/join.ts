@@ -36,6 +36,11 @@ export const MEMBER_PATHS = {
   siteLogs: '/member/v1/site-logs',
   /** Takes a `siteTrafficQuestion`. */
   siteTraffic: '/member/v1/site-traffic',
+  /**
+   * Takes a `siteRunRequest`. It is not a command, because its arguments and output must not be stored, and because a
+   * long run would hold up the node's queue.
+   */
+  siteRuns: '/member/v1/site-runs',
   /** Takes a `pathProbeStep`. */
   probe: '/member/v1/probe',
 } as const;

@@ -39,6 +39,8 @@ export const servedSite = z.object({
   awaitsRecovery: z.boolean().optional(),
   /** Only agents that know the section `uploads` read this field. */
   uploadAccounts: z.array(servedUploadAccount).max(UPLOAD_ACCOUNTS_PER_SITE).optional(),
+  /** Whether the keys of the upload accounts also open a shell. Agents before release 0.4 ignore this field. */
+  allowsShell: z.boolean().optional(),
   /** Runs PHP files. */
   php: z.boolean(),
   /** The directory below `html` that is served. Agents before release 0.3 ignore this and the next two fields. */

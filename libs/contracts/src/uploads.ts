@@ -3,13 +3,18 @@ import { line, name } from './values.js';
 
 /** Port 22 belongs to the SSH server of each node, and direct routing cannot change a port. */
 export const SFTP_PORT = 2222;
+export const SHELL_PORT = 2223;
 export const FTPS_PORT = 21;
 export const FTPS_PASSIVE_PORTS = { from: 50_000, to: 50_999 } as const;
 export const UPLOAD_ACCOUNTS_PER_SITE = 20;
 export const PUBLIC_KEYS_PER_ACCOUNT = 20;
 
-export const UPLOAD_PROTOCOLS = ['sftp', 'ftps'] as const;
+/** The protocols with which upload accounts log in. A node reports `ssh` only if its document has `hasShell`. */
+export const UPLOAD_PROTOCOLS = ['sftp', 'ftps', 'ssh'] as const;
 export type UploadProtocol = (typeof UPLOAD_PROTOCOLS)[number];
+/** The protocols that ProFTPD serves. */
+export const TRANSFER_PROTOCOLS = ['sftp', 'ftps'] as const;
+export type TransferProtocol = (typeof TRANSFER_PROTOCOLS)[number];
 
 /** The name with which an account logs in. It is unique in the cluster, because the name of a site has no dot. */
 export const uploadLoginOf = (site: string, account: string): string => `${site}.${account}`;
@@ -33,6 +38,8 @@ export const uploadsSection = z.object({
   hostKeys: z.array(z.object({ keyPem: pem })).max(10_000),
   /** Null while no account may use FTPS. */
   ftps: z.object({ certificatePem: pem, keyPem: pem }).nullable(),
+  /** Set while a site that allows a shell has an account. Agents before release 0.4 ignore this field. */
+  hasShell: z.boolean().optional(),
 });
 
 /** One of a node's upload servers. `fault` says why it is not running, and is null if it is. */

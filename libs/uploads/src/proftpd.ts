@@ -1,4 +1,4 @@
-import { FTPS_PASSIVE_PORTS, type NatAddress, type UploadProtocol } from '#libs/contracts';
+import { FTPS_PASSIVE_PORTS, type NatAddress, type TransferProtocol } from '#libs/contracts';
 
 /** An upload account as ProFTPD sees it. */
 export interface UploadLogin {
@@ -29,7 +29,7 @@ export interface ProftpdPlaces {
 
 /** Renders the configuration of one server. It names no account, so a change of accounts needs no reload. */
 export function renderProftpd(
-  protocol: UploadProtocol,
+  protocol: TransferProtocol,
   port: number,
   places: ProftpdPlaces,
   behindNat: readonly NatAddress[],
@@ -74,7 +74,7 @@ ${settings}${virtualHosts.join('')}`;
 }
 
 /** Renders the settings that a virtual host does not inherit from the main server. */
-function renderHostSettings(protocol: UploadProtocol, places: ProftpdPlaces): string {
+function renderHostSettings(protocol: TransferProtocol, places: ProftpdPlaces): string {
   const { own, roots, blockList, loginLog, transferLog } = places;
   return `ServerIdent off
 User nobody

@@ -15,6 +15,7 @@ export const FEATURES = {
   sites: ['libs/sites'],
   'sites/uploads': ['libs/uploads'],
   'sites/cron': [],
+  'sites/shell': [],
   'sites/php': [],
   'sites/sandbox': ['libs/host/src/sandbox'],
   'sites/page-cache': [],

@@ -52,7 +52,12 @@ describe('a customer', () => {
   it('reads all that their site owns', async () => {
     const lists = ['cron-jobs', 'databases', 'database-users', 'upload-accounts', 'dns-zones', 'removed-databases'];
     lists.push('mail-domains', 'mailboxes', 'mail-forwarders', 'redirects', 'protected-directories');
-    const paths = [`/sites/${own.site}`, `/sites/${own.site}/traffic`, `/cron-jobs/${own.job}/runs`];
+    const paths = [
+      `/sites/${own.site}`,
+      `/sites/${own.site}/traffic`,
+      `/sites/${own.site}/shell`,
+      `/cron-jobs/${own.job}/runs`,
+    ];
     for (const path of [...paths, ...lists.map((list) => `/${list}?site=shop`)])
       expect((await customer.get(path)).status, path).toBe(200);
   });

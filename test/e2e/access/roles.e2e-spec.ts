@@ -96,7 +96,11 @@ const NOUNS: Readonly<Record<string, string>> = {
 /** Routes that use POST because of what the request contains. They change nothing. */
 const ONLY_LOOKS = ['join-keys/decode', 'sms/route-trials', 'sms/text-previews'].map((path) => `POST /api/v1/${path}`);
 /** Routes that only read, but show private data such as the addresses of visitors. */
-const ONLY_FOR_WRITERS = ['GET /api/v1/sites/{id}/logs', 'GET /api/v1/sites/{id}/backups/runs'];
+const ONLY_FOR_WRITERS = [
+  'GET /api/v1/sites/{id}/runs/{runId}',
+  'GET /api/v1/sites/{id}/logs',
+  'GET /api/v1/sites/{id}/backups/runs',
+];
 /** Routes for backups that operators may use too, because they neither choose the destination nor show its secrets. */
 const WITH_STORAGE = /^(GET .*\/backup-destination|POST .*\/backup-destination\/(runs|verifications))$/;
 const WITH_DRAIN =

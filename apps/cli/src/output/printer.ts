@@ -12,6 +12,8 @@ export interface Streams {
   readonly err: (text: string) => void;
   /** Returns false once the reader has closed the output, as `| head` does. */
   readonly isRead?: () => boolean;
+  /** Writes bytes unchanged, and resolves when they are written. Without it, they are printed as UTF-8. */
+  readonly bytes?: (stream: 'stdout' | 'stderr', data: Buffer) => Promise<void>;
 }
 
 /** Prints results in the requested format. JSON and YAML contain the API response unchanged. */
@@ -65,6 +67,13 @@ export class Printer {
     else if (this.format === 'name') this.#name(answer);
     else if (this.format === 'json') this.#line(JSON.stringify(answer));
     else this.#line(`---\n${stringify(answer).trimEnd()}`);
+  }
+
+  /** Prints the output of another program as it is, whatever the format. */
+  async relay(stream: 'stdout' | 'stderr', data: Buffer): Promise<void> {
+    const { bytes, out, err } = this.streams;
+    if (bytes === undefined) (stream === 'stdout' ? out : err)(data.toString());
+    else await bytes(stream, data);
   }
 
   /** False once the reader has closed the output, so that commands that stream forever can stop. */

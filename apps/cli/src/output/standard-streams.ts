@@ -20,5 +20,11 @@ export function standardStreams(output: Writable, errors: Writable): Streams {
     out: (text) => write(output, text),
     err: (text) => write(errors, text),
     isRead: () => !closed.has(output),
+    bytes: (name, data) =>
+      new Promise((resolve) => {
+        const stream = name === 'stdout' ? output : errors;
+        if (closed.has(stream)) resolve();
+        else stream.write(data, () => resolve());
+      }),
   };
 }

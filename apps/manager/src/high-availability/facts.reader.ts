@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { PROXY_PROTOCOL_PORTS, SFTP_PORT, SMS_PORTS } from '#libs/contracts';
+import { PROXY_PROTOCOL_PORTS, SFTP_PORT, SHELL_PORT, SMS_PORTS } from '#libs/contracts';
 import { HEALTH_PATH } from '#libs/sites';
 import { PAIRING_TAG } from '../load-balancing/services/node-address-rules.js';
 import { ServiceConditions } from '../databases/status/service-conditions.js';
@@ -83,7 +83,7 @@ export class FactsReader {
       sites,
       sitePorts: [
         ...WEB_PORTS,
-        ...uploadPorts.filter((port) => port === SFTP_PORT),
+        ...uploadPorts.filter((port) => port === SFTP_PORT || port === SHELL_PORT),
         ...(hasProxyPorts ? Object.values(PROXY_PROTOCOL_PORTS) : []),
       ],
       dnsAddresses: (await readDnsService(reader))?.spec.addresses ?? [],

@@ -53,6 +53,7 @@ export async function sitesFeature(context: FeatureContext, storage: Pick<Storag
       places: part.sandboxes.places,
       hasSandboxes: () => part.sandboxes.isAvailable,
       isServing: () => part.isServing(),
+      findSandboxObstacle: () => part.sandboxes.report().unsandboxedBecause,
       restartPhp: () => part.restartPhp(),
       drainAfterStoreMove: () => part.drainAfterStoreMove(context.document()),
       stopServersOnce,

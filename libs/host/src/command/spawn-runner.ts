@@ -37,7 +37,8 @@ class Collector {
 }
 
 let cheapest: StartProgram | undefined;
-const startCheaply: StartProgram = (program, args) => (cheapest ??= loadPosixSpawn() ?? startByFork)(program, args);
+export const startCheaply: StartProgram = (program, args) =>
+  (cheapest ??= loadPosixSpawn() ?? startByFork)(program, args);
 
 /** Runs each program in its own process group, with only `LC_ALL=C` and a fixed PATH in its environment. */
 export class SpawnRunner implements CommandRunner {

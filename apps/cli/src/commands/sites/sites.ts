@@ -27,6 +27,7 @@ import { addSiteBackups } from './backups/site-backups.js';
 import { addCaches } from './php/caches.js';
 import { type PhpOptions, phpSpecOf, withPhpFlags } from './php/site-php.js';
 import { addRequestRules, type RequestOptions, requestSpecOf, withRequestFlags } from './requests/requests.js';
+import { addShell } from './shell/shell.js';
 import { addUploadAccounts } from './uploads/upload-accounts.js';
 import { addVerify } from './verify.js';
 import { byteSize, sizeText } from '../../output/sizes.js';
@@ -57,6 +58,7 @@ interface SiteOptions extends ControlledOptions, PhpOptions, RequestOptions, Wor
   readonly address?: string;
   readonly php?: boolean;
   readonly keepFilesOpen?: boolean;
+  readonly shell?: boolean;
   readonly certificate?: string;
   readonly key?: string;
   readonly redirect?: boolean;
@@ -193,6 +195,7 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
   addMailRelays(noun, sessionOf, prompt);
   addVerify(noun, sessionOf);
   addUploadAccounts(noun, sessionOf, prompt);
+  addShell(noun, sessionOf);
   addDatabases(noun, sessionOf, prompt);
   addCronJobs(noun, sessionOf, prompt);
   addRequestRules(noun, sessionOf, prompt);
@@ -215,6 +218,8 @@ const asSite = (command: Command): Command =>
     .option('--no-keep-files-open', 'open the file again for every request')
     .option('--page-cache', 'cache the pages that the application allows to be cached (the default with WordPress)')
     .option('--no-page-cache', 'run PHP for every page')
+    .option('--shell', "allow the site's owner to use SSH and to run commands")
+    .option('--no-shell', 'switch the shell off, and end its sessions')
     .option('--certificate <file>', 'PEM file with the certificate and its chain')
     .option('--key <file>', 'PEM file with the private key')
     .option('--redirect', 'redirect HTTP to HTTPS')
@@ -242,6 +247,7 @@ function specOf(options: SiteOptions): Omit<Schemas['SiteSpecPatch'], 'domains'>
     ...requestSpecOf(options),
     ...(options.keepFilesOpen === undefined ? {} : { keepsFilesOpen: options.keepFilesOpen }),
     ...(options.pageCache === undefined ? {} : { usesPageCache: options.pageCache }),
+    ...(options.shell === undefined ? {} : { allowsShell: options.shell }),
     ...(options.automaticHttps === undefined ? {} : { automaticHttps: options.automaticHttps }),
     ...(description === undefined ? {} : { description }),
     ...(certificate === undefined

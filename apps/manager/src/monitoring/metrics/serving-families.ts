@@ -64,7 +64,7 @@ export function limitFamily(reports: readonly Reported[], siteNames: ReadonlyMap
 export const serverFamilies = (reports: readonly Reported[]): Family[] => [
   gauge(
     'upload_server_up',
-    "Whether the node's SFTP or FTPS server runs.",
+    "Whether the node's SFTP, FTPS or SSH server for sites runs.",
     UPLOAD_PROTOCOLS.flatMap((protocol) =>
       reports.map(({ node, uploadServers }) => {
         const server = uploadServers?.find((one) => one.protocol === protocol);

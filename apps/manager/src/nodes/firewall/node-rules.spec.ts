@@ -17,6 +17,7 @@ it.each([
   ['a database pair', { databaseServers: [{ port: 7410, external: null, pair: {} }] }, ['tcp/7410,tcp/7411 members']],
   ['an external database', { databaseServers: [{ port: 3306, external: {}, pair: null }] }, []],
   ['SFTP alone', { uploads: { ftps: null } }, ['tcp/2222 anyone']],
+  ['a shell', { uploads: { ftps: null, hasShell: true } }, ['tcp/2222 anyone', 'tcp/2223 anyone']],
   ['FTPS', { uploads: { ftps: {} } }, ['tcp/2222 anyone', 'tcp/21,tcp/50000-50999 anyone']],
   ['the overlay', { overlay: {} }, ['udp/7485 members']],
   [

@@ -11,6 +11,7 @@ import {
   PAIR_DATABASE_PORT,
   PROXY_PROTOCOL_PORTS,
   SFTP_PORT,
+  SHELL_PORT,
   SMS_PEER_PORT,
   SMS_PORTS,
   type SyncDaemon,
@@ -96,6 +97,7 @@ function* listPublicRules(sections: DocumentSections): Generator<TrafficRule> {
   if (proxies.length > 0)
     yield { ...forAnyone('PROXY protocol', Object.values(PROXY_PROTOCOL_PORTS)), sources: proxies };
   if (uploads) yield forAnyone('SFTP', [SFTP_PORT]);
+  if (uploads?.hasShell === true) yield forAnyone('Shells of sites', [SHELL_PORT]);
   if (uploads?.ftps) yield forAnyone('FTPS', [FTPS_PORT, FTPS_PASSIVE_PORTS]);
   if (dns) yield* [forAnyone('DNS', [DNS_PORT]), forAnyone('DNS', [DNS_PORT], 'udp')];
   if (mail) yield forAnyone('Mail', Object.values(MAIL_PORTS));

@@ -3,7 +3,8 @@ import type { ServedSite, UploadsSection } from '#libs/contracts';
 type Change = (secret: string) => string;
 
 /** Returns the section with each private key replaced by the result of `change`. */
-export const inUploads = ({ hostKeys, ftps }: UploadsSection, change: Change): UploadsSection => ({
+export const inUploads = ({ hostKeys, ftps, ...rest }: UploadsSection, change: Change): UploadsSection => ({
+  ...rest,
   hostKeys: hostKeys.map(({ keyPem }) => ({ keyPem: change(keyPem) })),
   ftps: ftps && { ...ftps, keyPem: change(ftps.keyPem) },
 });

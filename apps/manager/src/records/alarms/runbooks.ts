@@ -326,13 +326,14 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     steps: ['Read the reason with "directorate trusted-proxies list".', "Open the list URL from the manager's host."],
   },
   'upload-server': {
-    meaning: 'A site has an upload account, but an app server cannot run ProFTPD, which serves SFTP and FTPS.',
+    meaning:
+      'A site has an upload account, but an app server cannot run ProFTPD, which serves SFTP and FTPS, or the SSH server for the shells of sites.',
     effect:
       'Clients are sent to the other app servers. If none can run it, nobody can upload. Visitors are not affected.',
     steps: [
       'If ProFTPD is missing, run "apt install proftpd-core proftpd-mod-crypto && systemctl disable --now proftpd" on the node.',
       'If another program uses the port, stop that program. The alarm names it.',
-      "Otherwise read the logs in the directory uploads of the agent's state directory. The agent keeps trying to start the server.",
+      "Otherwise read the logs in the directories uploads and shell of the agent's state directory. The agent keeps trying to start the server.",
     ],
   },
   'name-server': {

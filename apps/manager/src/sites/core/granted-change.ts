@@ -8,7 +8,12 @@ import type { SiteEntity } from '../model/site.entity.js';
 import type { SiteState } from '../model/site.js';
 
 /** Settings that use shared resources. Changing them requires permission to change all sites. */
-const SHARED = { quotaBytes: 'quota', quotaFiles: 'file limit', virtualIp: 'virtual IP' } as const;
+const SHARED = {
+  quotaBytes: 'quota',
+  quotaFiles: 'file limit',
+  virtualIp: 'virtual IP',
+  allowsShell: 'shell access',
+} as const;
 type Shared = keyof typeof SHARED;
 
 export const ASK_AN_OPERATOR = { hint: 'Ask somebody whose role has the scope sites:write.' } as const;

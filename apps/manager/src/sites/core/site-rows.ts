@@ -87,6 +87,7 @@ export class SiteRows {
           formerStore: null,
           pagesPurgedAt: null,
           phpRestartedAt: null,
+          allowsShell: spec.allowsShell ?? false,
           ...certified,
           automaticHttps: spec.automaticHttps ?? 'enabled',
           state: spec.state ?? 'active',

@@ -133,6 +133,7 @@ export class SiteViews {
           keepsFilesOpen: site.keepsFilesOpen,
           usesPageCache: site.usesPageCache,
           cachesLinks: site.cachesLinks,
+          allowsShell: site.allowsShell,
           certificate:
             certificate === null
               ? null

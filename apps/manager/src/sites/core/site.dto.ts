@@ -160,6 +160,15 @@ export class SiteSettings {
   @IsBoolean()
   cachesLinks?: boolean;
 
+  /**
+   * If true, the keys of the site's upload accounts open a shell by SSH, and users with a grant on the site can run
+   * commands. Changing it needs a role with sites:write.
+   */
+  @ApiPropertyOptional({ default: false })
+  @Optional()
+  @IsBoolean()
+  allowsShell?: boolean;
+
   /** An uploaded TLS certificate, which takes precedence over `automaticHttps`. */
   @ApiPropertyOptional({ type: SiteCertificateSpec, nullable: true, default: null })
   @Nullable()
@@ -306,6 +315,8 @@ export class SiteSpecView {
   usesPageCache!: boolean;
 
   cachesLinks!: boolean;
+
+  allowsShell!: boolean;
 
   @ApiProperty({ type: SiteCertificateView, nullable: true })
   certificate!: SiteCertificateView | null;

@@ -103,6 +103,7 @@ function audited(site: SiteEntity): object {
     keepsFilesOpen: site.keepsFilesOpen,
     usesPageCache: site.usesPageCache,
     cachesLinks: site.cachesLinks,
+    allowsShell: site.allowsShell,
     certificate: site.certificate,
     certificateKey: mark(site.certificateKey),
     redirectsToHttps: site.redirectsToHttps,
@@ -332,8 +333,8 @@ export class SitesService {
         const added = listServedDomains(object).filter((domain) => !formerDomains.includes(domain));
         await assertNoNestedMailDomain(tx, added);
         if (added.length > 0 && formerDomains.length > 0) await assertDomainsCauseNoLoop(tx, id);
-        // An admin may have removed the virtual service on purpose, so only create one if the virtual IP or certificate
-        // changed, or the site was restored.
+        // An admin may have removed the virtual service on purpose, so only create one if the virtual IP, certificate
+        // or shell access changed, or the site was restored.
         const advice = placeOf(object) === place ? [] : await this.adviceFor(tx, actor, terms, [object]);
         if (hasUnusedCache(object) && !hadUnusedCache) advice.push(UNUSED_WITH_APACHE);
         return { subject: subjectOf(object), before, after: audited(object), object: advised(object, advice) };
@@ -372,6 +373,7 @@ export class SitesService {
     site.keepsFilesOpen = spec.keepsFilesOpen ?? site.keepsFilesOpen;
     site.usesPageCache = spec.usesPageCache ?? site.usesPageCache;
     site.cachesLinks = spec.cachesLinks ?? site.cachesLinks;
+    site.allowsShell = spec.allowsShell ?? site.allowsShell;
     if (spec.state !== undefined) changeState(actor, site, spec.state);
   }
 }
@@ -382,8 +384,8 @@ const advised = (site: SiteEntity, advice: readonly string[]): AdvisedSite => ({
   advice,
 });
 /** Returns a key that changes whenever the site may need another virtual service. */
-const placeOf = ({ virtualIp, certificate, state }: SiteEntity): string =>
-  state === 'archived' ? '' : `${virtualIp} ${certificate ?? ''}`;
+const placeOf = ({ virtualIp, certificate, state, allowsShell }: SiteEntity): string =>
+  state === 'archived' ? '' : `${virtualIp} ${allowsShell} ${certificate ?? ''}`;
 
 const unknown = (id: string): DomainError => new DomainError('not-found', `There is no site ${id}.`);
 const archived = ({ name }: SiteEntity, hint: string): DomainError =>

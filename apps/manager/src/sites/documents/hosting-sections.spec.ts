@@ -55,6 +55,7 @@ const site = (name: string, change: Partial<SiteEntity> = {}): SiteEntity =>
     documentRoot: '',
     usesApache: false,
     requestSettings: {},
+    allowsShell: false,
     phpSettings: {},
     limits: {},
     state: 'active',

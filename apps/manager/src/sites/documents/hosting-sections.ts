@@ -359,6 +359,7 @@ function servedSite(site: DocumentSite, state: ServedSite['state'], store: strin
     ...(isOutside ? { isOutside } : {}),
     ...(site.keepsFilesOpen ? { keepsFilesOpen: true } : {}),
     ...cacheFieldsOf(site),
+    ...(site.allowsShell ? { allowsShell: true } : {}),
     tls: isSecure
       ? { certificatePem: certificate, keyPem: certificateKey, redirect: site.redirectsToHttps }
       : (site.ownedFields?.tls ?? null),

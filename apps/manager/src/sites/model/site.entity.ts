@@ -79,6 +79,10 @@ export class SiteEntity extends TaggedEntity {
   @Column('timestamptz', { nullable: true })
   phpRestartedAt!: Date | null;
 
+  /** Whether the site's owner may use SSH and run commands. Only operators change this. */
+  @Column('boolean', { default: false })
+  allowsShell!: boolean;
+
   /** In PEM format: the site's certificate first, then the intermediate certificates. */
   @Column('text', { nullable: true })
   certificate!: string | null;

@@ -39,9 +39,10 @@ export class UploadIdentity {
 
   /** Reads the section `uploads`, which the app servers get only while a site has an account. */
   async readSections(tx: EntityManager, { machines }: SectionContext): Promise<Map<string, DocumentSections>> {
-    const [row] = await preparedRows<{ identity: Identity; hasFtps: boolean }>(
+    const [row] = await preparedRows<{ identity: Identity; hasFtps: boolean; hasShell: boolean }>(
       tx,
-      `SELECT identity, EXISTS (SELECT FROM ${ACCOUNTS_IN_USE} WHERE a.spec @> '{"ftps": true}') AS "hasFtps"
+      `SELECT identity, EXISTS (SELECT FROM ${ACCOUNTS_IN_USE} WHERE a.spec @> '{"ftps": true}') AS "hasFtps",
+         EXISTS (SELECT FROM ${ACCOUNTS_IN_USE} WHERE s.allows_shell) AS "hasShell"
        FROM upload_identity WHERE EXISTS (SELECT FROM ${ACCOUNTS_IN_USE})`,
     );
     if (row === undefined) return new Map();
@@ -49,6 +50,7 @@ export class UploadIdentity {
     const uploads = {
       hostKeys: hostKeys.map(({ privateKey }) => ({ keyPem: privateKey })),
       ftps: row.hasFtps ? certificate : null,
+      ...(row.hasShell ? { hasShell: true } : {}),
     };
     return new Map(machines.filter(({ roles }) => roles.includes('app-server')).map(({ id }) => [id, { uploads }]));
   }

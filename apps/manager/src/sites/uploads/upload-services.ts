@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { FTPS_PASSIVE_PORTS, FTPS_PORT, SFTP_PORT, type UploadProtocol } from '#libs/contracts';
+import { FTPS_PASSIVE_PORTS, FTPS_PORT, SFTP_PORT, SHELL_PORT, type UploadProtocol } from '#libs/contracts';
 import { HEALTH_PATH } from '#libs/sites';
 import type { ChangeTerms } from '../../changes/change.js';
 import { PersistenceSpec, type VirtualServiceSpec } from '../../load-balancing/services/virtual-service.dto.js';
@@ -13,7 +13,11 @@ import { balances, freeName, type FurtherServices, servicesAt } from '../core/si
 import { ACCOUNTS_IN_USE } from './upload-account.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 
-export const UPLOAD_PORTS: Readonly<Record<UploadProtocol, number>> = { sftp: SFTP_PORT, ftps: FTPS_PORT };
+export const UPLOAD_PORTS: Readonly<Record<UploadProtocol, number>> = {
+  sftp: SFTP_PORT,
+  ftps: FTPS_PORT,
+  ssh: SHELL_PORT,
+};
 /** A service with this tag and no other is deleted when no account needs it, because its servers would all be down. */
 const TAG = 'for:upload-accounts';
 const HTTP_PORT = 80;
@@ -63,15 +67,17 @@ export class UploadServices implements FurtherServices {
 }
 
 async function readNeeds(tx: EntityManager): Promise<Need[]> {
-  const rows = await preparedRows<{ address: string; hasFtps: boolean }>(
+  const rows = await preparedRows<{ address: string; hasFtps: boolean; hasShell: boolean }>(
     tx,
-    `SELECT s.virtual_ip AS address, bool_or((a.spec ->> 'ftps')::boolean) AS "hasFtps" FROM ${ACCOUNTS_IN_USE} GROUP BY 1 ORDER BY 1`,
+    `SELECT s.virtual_ip AS address, bool_or((a.spec ->> 'ftps')::boolean) AS "hasFtps",
+       bool_or(s.allows_shell) AS "hasShell" FROM ${ACCOUNTS_IN_USE} GROUP BY 1 ORDER BY 1`,
   );
   const book = await readAddressBook(tx);
   const places = rows.flatMap((row) => book.listPair(row.address).map((address) => ({ ...row, address })));
-  return places.flatMap(({ address, hasFtps }): Need[] => [
+  return places.flatMap(({ address, hasFtps, hasShell }): Need[] => [
     { address, protocol: 'sftp' },
     ...(hasFtps ? [{ address, protocol: 'ftps' } as const] : []),
+    ...(hasShell ? [{ address, protocol: 'ssh' } as const] : []),
   ]);
 }
 
@@ -90,7 +96,7 @@ function specOf({ address, protocol }: Need): VirtualServiceSpec {
     target: HEALTH_PATH,
     statuses: [{ from: 200, to: 200 }],
   };
-  if (protocol === 'sftp') {
+  if (protocol !== 'ftps') {
     return {
       address,
       protocol: 'tcp',

@@ -8,15 +8,16 @@ import type { ServerCondition } from '../../fleet/node-reports/combine-condition
 import { Reports } from '../../fleet/node-reports/reports.js';
 import type { OwningSite } from '../objects/owning-site.js';
 import { servicesAt } from '../core/site-services.js';
-import type { UploadAccountStatusView } from './upload-account.dto.js';
+import type { UploadAccountStatusView, UploadHostKeyView } from './upload-account.dto.js';
 import type { UploadAccount } from './upload-account.js';
 import { judgeUploadServers } from './upload-condition.js';
-import { UploadIdentity } from './upload-identity.js';
+import { type Identity, UploadIdentity } from './upload-identity.js';
 import { serves, UPLOAD_PORTS } from './upload-services.js';
 import { readDirectAddresses } from '../../load-balancing/addresses/read-addresses.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 
 export type StatusLookup = (account: UploadAccount, site: OwningSite) => UploadAccountStatusView;
+type AccessLookup = (site: OwningSite, protocols: readonly UploadProtocol[]) => ServerCondition & { address: string };
 
 /** Reads how clients connect with an account, and whether they can. */
 @Injectable()
@@ -35,11 +36,27 @@ export class UploadStatuses {
   }
 
   async read(accounts: readonly UploadAccount[]): Promise<StatusLookup> {
+    const readAccess = await this.readAccess(accounts.map(({ siteId }) => siteId));
+    const identity = await this.identity.read(this.transactor.reader);
+    const hostKeys = listHostKeys(identity);
+    const certificateFingerprint = identity && new X509Certificate(identity.certificate.certificatePem).fingerprint256;
+    return ({ name, spec }, site) => ({
+      ...readAccess(site, spec.ftps ? ['sftp', 'ftps'] : ['sftp']),
+      login: uploadLoginOf(site.name, name),
+      port: SFTP_PORT,
+      hasPassword: spec.password !== null,
+      hostKeys,
+      certificateFingerprint: spec.ftps ? certificateFingerprint : null,
+    });
+  }
+
+  /** Returns a function that says at which address one of these sites is reached, and whether logins work there. */
+  async readAccess(siteIds: readonly string[]): Promise<AccessLookup> {
     const { reader } = this.transactor;
     const sites = await rowsOf<{ id: string; address: string }>(
       reader,
       'SELECT id, virtual_ip AS address FROM site WHERE id = ANY ($1)',
-      [accounts.map(({ siteId }) => siteId)],
+      [siteIds],
     );
     const addresses = new Map(sites.map(({ id, address }) => [id, address]));
     const book = await readAddressBook(reader);
@@ -47,12 +64,6 @@ export class UploadStatuses {
     const services = (await servicesAt(reader, served)).filter(({ isEnabled }) => isEnabled);
     const nodes = await this.reports.readAll();
     const direct = await readDirectAddresses(reader, 'app-server');
-    const identity = await this.identity.read(reader);
-    const hostKeys = (identity?.hostKeys ?? []).map(({ publicKey }) => ({
-      publicKey,
-      fingerprint: keyFingerprintOf(publicKey),
-    }));
-    const certificateFingerprint = identity && new X509Certificate(identity.certificate.certificatePem).fingerprint256;
 
     const judge = (site: OwningSite, address: string, protocols: readonly UploadProtocol[]): ServerCondition => {
       if (site.state !== 'active') return { state: 'down', reason: `The site ${site.name} is ${site.state}.` };
@@ -63,9 +74,9 @@ export class UploadStatuses {
         ? judgeUploadServers(nodes, protocols)
         : { state: 'down', reason: `No enabled virtual service balances port ${UPLOAD_PORTS[lacking]} of ${address}.` };
     };
-    return ({ name, spec }, site) => {
+    return (site, protocols) => {
       const address = addresses.get(site.id) ?? '';
-      const judgeAt = (one: string): ServerCondition => judge(site, one, spec.ftps ? ['sftp', 'ftps'] : ['sftp']);
+      const judgeAt = (one: string): ServerCondition => judge(site, one, protocols);
       const condition = judgeAt(address);
       const fault = book
         .listPair(address)
@@ -73,13 +84,11 @@ export class UploadStatuses {
         .find(({ state }) => state !== 'up');
       return {
         ...(condition.state === 'up' && fault !== undefined ? { ...fault, state: 'degraded' } : condition),
-        login: uploadLoginOf(site.name, name),
         address: book.toPublic(address),
-        port: SFTP_PORT,
-        hasPassword: spec.password !== null,
-        hostKeys,
-        certificateFingerprint: spec.ftps ? certificateFingerprint : null,
       };
     };
   }
 }
+
+export const listHostKeys = (identity: Identity | null): UploadHostKeyView[] =>
+  (identity?.hostKeys ?? []).map(({ publicKey }) => ({ publicKey, fingerprint: keyFingerprintOf(publicKey) }));

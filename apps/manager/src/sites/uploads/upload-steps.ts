@@ -2,7 +2,9 @@ import type { UploadsSection } from '#libs/contracts';
 import type { PlannedStep, SectionSteps } from '../../fleet/machine-documents/section-steps.js';
 
 const serversOf = (section: UploadsSection | undefined): string[] =>
-  section === undefined ? [] : ['SFTP', ...(section.ftps === null ? [] : ['FTPS'])];
+  section === undefined
+    ? []
+    : ['SFTP', ...(section.ftps === null ? [] : ['FTPS']), ...(section.hasShell === true ? ['SSH'] : [])];
 
 function listSteps(before: UploadsSection | undefined, after: UploadsSection | undefined): PlannedStep[] {
   const [running, wanted] = [serversOf(before), serversOf(after)];

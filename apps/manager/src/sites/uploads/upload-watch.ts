@@ -10,7 +10,7 @@ import { keepNodeAlarms } from '../../fleet/node-reports/node-alarms.js';
 const INTERVAL_MS = 15_000;
 const CODE = 'upload-server';
 
-/** Keeps an alarm raised for each node that cannot run its SFTP or FTPS server. */
+/** Keeps an alarm raised for each node that cannot run one of its servers for upload accounts. */
 @Injectable()
 export class UploadWatch extends BackgroundLoop {
   constructor(

@@ -23,6 +23,7 @@ import { UploadWatch } from './upload-watch.js';
   imports: [SiteObjectsModule, SitesModule, MachineStatesModule, LoadBalancingModule, SecretsModule, AlarmsModule],
   controllers: [siteObjectsController(uploadAccountApi, UploadAccounts)],
   providers: [UploadAccounts, UploadIdentity, UploadServices, UploadStatuses, UploadWatch],
+  exports: [UploadIdentity, UploadStatuses],
 })
 export class UploadsModule {
   constructor(

@@ -180,6 +180,7 @@ describe('the load of a node and its confirmation of a holder, over TLS', () => 
         onNewMember: unused,
       }),
       listPurges: unused,
+      siteRuns: { answer: unused },
       siteLogs: { search: unused, listTraffic: unused },
       facts: unused,
       test: unused,

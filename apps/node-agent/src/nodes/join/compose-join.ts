@@ -36,6 +36,7 @@ export interface JoinParts {
   readonly watchdogStatus: JoinServerOptions['watchdogStatus'];
   readonly siteLogs: JoinServerOptions['siteLogs'];
   readonly listPurges: JoinServerOptions['listPurges'];
+  readonly siteRuns: JoinServerOptions['siteRuns'];
   readonly requestCertificate: () => Promise<string>;
   readonly onNewMember: () => Promise<void>;
   readonly isConnected: () => boolean;
@@ -93,6 +94,7 @@ export function composeJoin(parts: JoinParts): { readonly joinServer: JoinServer
     watchdogStatus: parts.watchdogStatus,
     siteLogs: parts.siteLogs,
     listPurges: parts.listPurges,
+    siteRuns: parts.siteRuns,
     log,
   });
   const keys = composeKeyMaker(parts, offers);

@@ -18,6 +18,7 @@ import {
   pagePurgesQuestion,
   pathProbeStep,
   siteLogQuestion,
+  siteRunRequest,
   siteTrafficQuestion,
   type CheckResult,
   type JoinTestRequest,
@@ -29,6 +30,8 @@ import {
   type PathProbeStep,
   type SiteLogAnswer,
   type SiteLogQuestion,
+  type SiteRunAnswer,
+  type SiteRunRequest,
   type SiteTrafficAnswer,
   type TermToConfirm,
 } from '#libs/contracts';
@@ -61,6 +64,7 @@ export interface JoinServerOptions {
     listTraffic(cursor: string): Promise<SiteTrafficAnswer>;
   };
   readonly listPurges: (cursor: string) => Promise<PagePurgesAnswer>;
+  readonly siteRuns: { answer(request: SiteRunRequest): Promise<SiteRunAnswer> };
   /** Handles HTTP upgrade requests, which are used to transfer the files of sites. */
   readonly arrivals: {
     accept(request: IncomingMessage, connection: Duplex, head: Buffer): Promise<void>;
@@ -185,6 +189,9 @@ export class JoinServer {
       case MEMBER_PATHS.siteTraffic:
         this.admitManager(request, 'read the traffic of sites');
         return options.siteLogs.listTraffic((await bodyOf(request, siteTrafficQuestion)).cursor);
+      case MEMBER_PATHS.siteRuns:
+        this.admitManager(request, 'run commands for sites');
+        return options.siteRuns.answer(await bodyOf(request, siteRunRequest));
       case LOAD_PATH:
         this.admitMachine(request, 'for its load');
         return options.load();

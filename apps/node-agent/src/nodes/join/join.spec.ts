@@ -158,6 +158,7 @@ describe('join', () => {
       probe: () => Promise.resolve([]),
       arrivals: { accept: () => Promise.resolve() },
       listPurges: (cursor) => Promise.resolve({ cursor, purges: [] }),
+      siteRuns: { answer: () => Promise.resolve({}) },
       siteLogs: { search: () => Promise.resolve({ lines: [] }), listTraffic: (cursor) => Promise.resolve({ cursor, totals: [] }) },
     }); // prettier-ignore
     await server.start();

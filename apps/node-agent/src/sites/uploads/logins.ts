@@ -3,16 +3,16 @@ import type { UploadLogin } from '#libs/uploads';
 
 /** Lists who may log in. A site that is suspended, or paused for a move, must not be written to. */
 export function listLogins(sites: readonly ServedSite[], protocol: UploadProtocol, stores: string): UploadLogin[] {
-  return sites.flatMap(({ user, uid, store, state, uploadAccounts = [] }) =>
+  return sites.flatMap(({ user, uid, store, state, allowsShell = false, uploadAccounts = [] }) =>
     uploadAccounts
-      .filter(({ ftps }) => state === 'active' && (protocol === 'sftp' || ftps))
+      .filter(({ ftps }) => state === 'active' && { sftp: true, ftps, ssh: allowsShell }[protocol])
       .map(({ name, passwordHash, publicKeys }) => ({
         login: uploadLoginOf(user, name),
         user,
         uid,
         store: `${stores}/${store}`,
         passwordHash,
-        publicKeys: protocol === 'sftp' ? publicKeys : [],
+        publicKeys: protocol === 'ftps' ? [] : publicKeys,
       })),
   );
 }

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import type { NatAddress, UploadProtocol } from '#libs/contracts';
+import type { NatAddress, TransferProtocol } from '#libs/contracts';
 import { type BackgroundProcess, killProftpdSession, listProftpdSessions } from '#libs/host';
 import { type ProftpdPlaces, renderProftpd, type UploadLogin } from '#libs/uploads';
 import type { RestartOutcome, RunningProgram } from '../../daemons/running-program.js';
@@ -16,7 +16,7 @@ export interface UploadServerOptions extends DaemonContext {
   readonly state: string;
   /** The directory for configuration files, which a reboot empties. */
   readonly run: string;
-  readonly ports: Readonly<Record<UploadProtocol, number>>;
+  readonly ports: Readonly<Record<TransferProtocol, number>>;
   /** The directory under which the packages are installed. Only specs change it. */
   readonly usr: string;
 }
@@ -44,7 +44,7 @@ export class UploadServer {
   private startedWith: string | null = null;
 
   constructor(
-    readonly protocol: UploadProtocol,
+    readonly protocol: TransferProtocol,
     private readonly options: UploadServerOptions,
   ) {
     const { state, run } = options;

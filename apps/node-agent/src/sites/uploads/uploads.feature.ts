@@ -1,4 +1,4 @@
-import { FTPS_PORT, SFTP_PORT } from '#libs/contracts';
+import { FTPS_PORT, type MachineReport, type ObservedUploadServer, SFTP_PORT } from '#libs/contracts';
 import { BackgroundProcesses } from '#libs/host';
 import type { FeatureContext } from '../../context.js';
 import type { Feature } from '../../feature.js';
@@ -7,8 +7,8 @@ import { UploadsPart } from './uploads.part.js';
 
 export const UPLOAD_NEEDS: Needs = { proftpd: 'proftpd-core', '/usr/lib/proftpd/mod_sftp.so': 'proftpd-mod-crypto' };
 
-/** The SFTP and FTPS servers. */
-export function uploadsFeature(context: FeatureContext) {
+/** The SFTP and FTPS servers. The SSH server is reported with them, because it has the same accounts. */
+export function uploadsFeature(context: FeatureContext, shell: { observe(): readonly ObservedUploadServer[] }) {
   const { host, directory, clock, log, random } = context;
   const part = new UploadsPart({
     state: directory.pathOf('uploads'),
@@ -31,6 +31,9 @@ export function uploadsFeature(context: FeatureContext) {
     packages: ({ uploads }) => neededIf(uploads !== undefined, UPLOAD_NEEDS),
     packageSets: { uploads: () => UPLOAD_NEEDS },
     unwantedUnits: { 'proftpd-core': ['proftpd.service'] },
-    report: () => part.report(),
+    report: (): Pick<MachineReport, 'uploadServers'> => {
+      const uploadServers = [...(part.report().uploadServers ?? []), ...shell.observe()];
+      return uploadServers.length === 0 ? {} : { uploadServers };
+    },
   } satisfies Feature;
 }

@@ -2,8 +2,8 @@ import {
   type MachineReport,
   type MachineState,
   type ObservedUploadServer,
-  UPLOAD_PROTOCOLS,
-  type UploadProtocol,
+  TRANSFER_PROTOCOLS,
+  type TransferProtocol,
   type UploadsSection,
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
@@ -39,7 +39,7 @@ export class UploadsPart implements MachinePart {
   private written: MachineState['sections'];
 
   constructor(private readonly options: UploadsPartOptions) {
-    this.servers = UPLOAD_PROTOCOLS.map((protocol) => new UploadServer(protocol, options));
+    this.servers = TRANSFER_PROTOCOLS.map((protocol) => new UploadServer(protocol, options));
   }
 
   async load(): Promise<void> {
@@ -110,7 +110,7 @@ export class UploadsPart implements MachinePart {
 }
 
 /** Returns null if the protocol is not in use. */
-function keysOf(section: UploadsSection | undefined, protocol: UploadProtocol): readonly string[] | null {
+function keysOf(section: UploadsSection | undefined, protocol: TransferProtocol): readonly string[] | null {
   if (section === undefined) return null;
   if (protocol === 'sftp') return section.hostKeys.map(({ keyPem }) => keyPem);
   return section.ftps && [`${section.ftps.certificatePem}\n${section.ftps.keyPem}`];

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ulid } from 'ulid';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import type { MachineState, ServedSite, ServedUploadAccount, UploadProtocol, UploadsSection } from '#libs/contracts';
+import type { MachineState, ServedSite, ServedUploadAccount, TransferProtocol, UploadsSection } from '#libs/contracts';
 import { BackgroundProcesses, LinuxSites, listProftpdSessions, SpawnRunner } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
 import { createHostKeys, hashPassword, keyBlobOf, readPublicKeys } from '#libs/uploads';
@@ -41,7 +41,7 @@ const listen = (port = 0): Promise<Server> =>
 describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real clients', { timeout: 180_000 }, () => {
   let root: string;
   let part: UploadsPart;
-  let ports: Record<UploadProtocol, number>;
+  let ports: Record<TransferProtocol, number>;
   let hostKeys: { keyPem: string }[];
   let certificate: NonNullable<UploadsSection['ftps']>;
   let ada: ServedUploadAccount;
@@ -91,13 +91,13 @@ describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real
     await reconcile();
   }
 
-  const isListening = async (protocol: UploadProtocol): Promise<boolean> =>
+  const isListening = async (protocol: TransferProtocol): Promise<boolean> =>
     (await run('ss', ['-Hltn', `sport = :${ports[protocol]}`])).stdout !== '';
 
   async function serve(...args: Parameters<typeof apply>): Promise<void> {
     await apply(...args);
     for (const { protocol } of part.report().uploadServers ?? [])
-      await expect.poll(() => isListening(protocol)).toBe(true);
+      if (protocol !== 'ssh') await expect.poll(() => isListening(protocol)).toBe(true);
   }
 
   /** Starts OpenSSH's client, which accepts only the cluster's host keys. */
