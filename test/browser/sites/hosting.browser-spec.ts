@@ -570,6 +570,32 @@ describe('a site', () => {
     await card.getByText('No upload accounts yet.').waitFor();
   });
 
+  it('gets a shell from an operator, and says how to connect', async () => {
+    const dialog = page.getByRole('dialog');
+    const card = page.getByRole('region', { name: 'Shell' });
+    await page.goto('/panel/sites');
+    await page.getByRole('link', { name: 'shop.example' }).click();
+    await button('Allow shell').click();
+    await dialog.getByRole('button', { name: 'Allow shell' }).click();
+    await card.getByText('No upload account has a public key').waitFor();
+    await button('Add upload account').click();
+    await dialog.getByLabel('Name').fill('bob');
+    await dialog
+      .getByLabel('Public keys')
+      .fill('ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHePfsLQ0nLhZcmyhs+ixoT1bCvYynQOpufkkRw6KCc7');
+    await dialog.getByRole('button', { name: 'Save' }).click();
+    await card.getByText('is too old for SSH').waitFor();
+    expect(await card.getByRole('textbox').inputValue()).toMatch(/^ssh -p 2223 shop\.bob@[\d.]+$/);
+    expect(await card.getByText(/^SHA256:/).count()).toBe(2);
+    await expectFit(page, 'site-shell');
+    await button('Switch shell off').click();
+    await dialog.getByRole('button', { name: 'Switch shell off' }).click();
+    await card.getByText('The shell is off.').waitFor();
+    await button('Delete bob').click();
+    await dialog.getByRole('button', { name: 'Delete' }).click();
+    await page.getByText('No upload accounts yet.').waitFor();
+  });
+
   it('gets a cron job, and shows the output of a requested run as text', async () => {
     const setVersion = (version: string) =>
       manager.query(`UPDATE machine SET facts = facts || '{"agentVersion": "${version}"}' WHERE name = 'node-1'`);

@@ -37,6 +37,7 @@ import { smsOperation } from './en/sms-operation.js';
 import { smsProviders } from './en/sms-providers.js';
 import { sms } from './en/sms.js';
 import { trials } from './en/trials.js';
+import { siteShell } from './en/site-shell.js';
 import { siteLogs } from './en/site-logs.js';
 import { dns } from './en/dns.js';
 import { mail } from './en/mail.js';
@@ -57,6 +58,7 @@ export const en = {
   ...recovery,
   ...siteLogs,
   ...uploads,
+  ...siteShell,
   ...dns,
   ...mail,
   ...cron,

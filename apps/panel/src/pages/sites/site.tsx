@@ -27,6 +27,7 @@ import { MoveDialog } from '../storage/moves/move-dialog.js';
 import { PageCacheCard } from './php/page-cache-card.js';
 import { PhpCard } from './php/php-card.js';
 import { RequestRuleCards, RequestsCard } from './requests/request-cards.js';
+import { ShellCard } from './shell/shell-card.js';
 import { siteHealth } from './site-health.js';
 import { SiteTest } from './site-test.js';
 import { SiteChangeDialog, type SiteChange } from './site-change.js';
@@ -183,6 +184,7 @@ function Content({ site }: { site: Site }): ReactElement {
         {status.copies.length > 0 && !isCustomer && <CopiesCard site={site} />}
       </div>
       <UploadAccountsCard site={site} />
+      {spec.state !== 'archived' && <ShellCard site={site} />}
       <DatabaseCards site={site} />
       <CronJobsCard site={site} />
       <RequestRuleCards site={site} />

@@ -11,6 +11,7 @@ import { useId, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../../texts/index.js';
 import { Fact } from '../../../ui/fact.js';
+import { HostKeyFacts } from './host-key-facts.js';
 
 const t = texts.uploads;
 
@@ -48,11 +49,7 @@ export function ConnectDialog({ account: { site, status }, onClose }: ConnectDia
           </DescriptionList>
           <p className="soft">{t.compare}</p>
           <DescriptionList isCompact>
-            {hostKeys.map(({ publicKey, fingerprint }) => (
-              <Fact key={fingerprint} term={t.hostKey(publicKey.split(' ')[0] ?? '')}>
-                <code className="fingerprint">{fingerprint}</code>
-              </Fact>
-            ))}
+            <HostKeyFacts hostKeys={hostKeys} />
             {certificateFingerprint !== null && (
               <Fact term={t.certificate}>
                 <code className="fingerprint">{certificateFingerprint}</code>
