@@ -104,6 +104,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     needs: 'reboots and apt',
     runBy: 'install/chapters/rolling.ts',
   },
+  { pattern: /^shell\.md: (ssh|rsync|git) /, count: 3, needs: 'IPVS', runBy: 'scenarios/sites/shell/site-shell.ts' },
   { pattern: /^uploads\.md: sftp /, count: 1, needs: 'IPVS', runBy: 'install/chapters/hosting.ts' },
   { pattern: /^user-guide\.md: curl /, count: 1, needs: 'IPVS', runBy: 'scenarios/sites/site.ts' },
   {

@@ -4,6 +4,7 @@ import { apacheAddressOf, APACHE_PORTS } from '#libs/sites';
 import { eventually, expectEqual, type Measure, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
 import type { Scenario } from '../support/scenario.js';
 import { APP_SERVERS, DATABASE_PASSWORD, type HostingCluster, SITES_ADDRESS } from './hosting-cluster.js';
+import { openShell } from './shell/open-shell.js';
 import { SiteClient } from '../../shared/clients/site-client.js';
 
 type Findings = Record<string, boolean>;
@@ -84,10 +85,17 @@ async function run(cluster: HostingCluster, measure: Measure): Promise<void> {
   }
   const { status } = await cluster.nodes.api.get<Schemas['SiteView']>(`/sites/${left.id}`);
   expectEqual(status.php.unsandboxedOn, [], 'the nodes without sandboxes');
+  const ssh = await openShell(cluster, left);
+  const probeBySsh: typeof probeInPhp = async (_cluster, _from, of) =>
+    JSON.parse(await ssh.run(`php html/probe.php ${of}`)) as Findings;
+  const probeByApi: typeof probeInPhp = async (_cluster, from, of) =>
+    JSON.parse(await cluster.cli('sites', 'run', from, '--', 'php', 'html/probe.php', of)) as Findings;
   const probes = [
     ['PHP', probeInPhp, 'left', 'right'],
     ['PHP behind Apache', probeInPhp, 'right', 'left'],
     ['a cron job', probeInCronJob, 'left', 'right'],
+    ['an SSH session', probeBySsh, 'left', 'right'],
+    ['sites run', probeByApi, 'left', 'right'],
   ] as const;
   for (const [who, probe, own, neighbour] of probes) {
     // The same probe on the site itself shows that its attempts can succeed.
@@ -99,6 +107,6 @@ async function run(cluster: HostingCluster, measure: Measure): Promise<void> {
 
 export const siteIsolation: Scenario<HostingCluster> = {
   name: 'site-isolation',
-  about: 'the PHP and the cron jobs of a site reach nothing of its neighbour, and no internal port',
+  about: 'the PHP, the cron jobs and the shell of a site reach nothing of its neighbour, and no internal port',
   run,
 };

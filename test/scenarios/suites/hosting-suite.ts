@@ -8,6 +8,7 @@ import { HostingCluster } from '../sites/hosting-cluster.js';
 import { mailAbuse } from '../mail/mail-abuse.js';
 import { mailFailover } from '../mail/mail-failover.js';
 import { pageCache } from '../sites/wordpress/page-cache.js';
+import { siteShell } from '../sites/shell/site-shell.js';
 import { siteIsolation } from '../sites/site-isolation.js';
 import { wordpressInstall } from '../sites/wordpress/wordpress-install.js';
 import { wordpress } from '../sites/wordpress/wordpress.js';
@@ -23,6 +24,7 @@ export const hosting: Suite<HostingCluster> = {
     wordpressInstall,
     siteIsolation,
     pageCache,
+    siteShell,
     { ...acme, covers: [...HOSTING, 'libs/acme'] },
     wordpress,
     databaseFailover,

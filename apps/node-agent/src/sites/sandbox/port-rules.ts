@@ -6,6 +6,7 @@ import {
   type DocumentSections,
   PAIR_DATABASE_PORT,
   SFTP_PORT,
+  SHELL_PORT,
   SMS_PEER_PORT,
   SMS_PORTS,
 } from '#libs/contracts';
@@ -35,6 +36,7 @@ const listInternalPorts = ({ clusterPorts }: DocumentSections): number[] => [
 export const listReservedPorts = (sections: DocumentSections): number[] => [
   ...listInternalPorts(sections),
   SFTP_PORT,
+  SHELL_PORT,
   DATABASE_PORT,
   ...Object.values(SMS_PORTS),
   ...(sections.databaseServers ?? []).flatMap(({ port, external }) => (external === null ? [port] : [])),
