@@ -27,6 +27,14 @@ export const wholeCluster: Bench = {
         peerName: "a power cut of the store's holder",
         maxRatio: 0.3,
       },
+      {
+        name: 'cached-pages-in-power-cut',
+        unit: 's',
+        ours: readFigure('cached-power-cut-seconds'),
+        peer: readFigure('store-power-cut-seconds'),
+        peerName: "the gap of writes in the same power cut of the store's holder",
+        maxRatio: 0.15,
+      },
     ];
   },
 };

@@ -1,8 +1,20 @@
 /**
- * What the clients do: fetch a static page, let PHP append to a file or insert a row, upload a file by SFTP, send an
- * SMS, resolve the site's name, send a mail to the site, open its inbox, and change the configuration.
+ * What the clients do: fetch a static page from the store, fetch a cached page with its style sheet, let PHP append to a
+ * file or insert a row, upload a file by SFTP, send an SMS, resolve the site's name, send a mail to the site, open its
+ * inbox, and change the configuration.
  */
-export const CLIENT_KINDS = ['page', 'file', 'row', 'upload', 'sms', 'dns', 'mail', 'inbox', 'change'] as const;
+export const CLIENT_KINDS = [
+  'page',
+  'cached',
+  'file',
+  'row',
+  'upload',
+  'sms',
+  'dns',
+  'mail',
+  'inbox',
+  'change',
+] as const;
 export type ClientKind = (typeof CLIENT_KINDS)[number];
 
 export interface Attempt {

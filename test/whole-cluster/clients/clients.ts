@@ -13,7 +13,7 @@ import type { ArpReply, Attempt, ClientKind, HealthSample } from './attempt.js';
 import { resolveSite } from './dns.js';
 import { deliverMail, openInbox } from './mail.js';
 import { type ProviderEvent, sendSms, startProvider } from './sms.js';
-import { expectPage } from './visitor.js';
+import { expectCachedPage, expectPage } from './visitor.js';
 
 const HEALTH_EVERY_MS = 5000;
 
@@ -44,6 +44,8 @@ export class Clients {
   /** The functions that end the current pause of each client. */
   private readonly wakers = new Map<ClientKind, () => void>();
   private isStopped = false;
+  /** While this is true, no client begins an attempt. */
+  isPaused = false;
 
   private constructor(
     private readonly cluster: WholeCluster,
@@ -102,6 +104,7 @@ export class Clients {
       this.cluster.api.send('POST', '/policies', { name: key, spec: {} }, { 'idempotency-key': key });
     return [
       ['page', { everyMs: 500, maxPending: 40, send: () => expectPage('/index.html', PAGE_TEXT) }],
+      ['cached', { everyMs: 500, maxPending: 40, send: expectCachedPage }],
       ['file', { everyMs: 1000, maxPending: 4, send: (key) => expectPage(`/file.php?key=${key}`, 'done') }],
       ['row', { everyMs: 2000, maxPending: 4, send: (key) => expectPage(`/row.php?key=${key}`, 'done') }],
       ['upload', { everyMs: 15_000, maxPending: 3, send: upload }],
@@ -131,7 +134,7 @@ export class Clients {
     };
     let isWoken = false;
     for (let count = 1; !this.isStopped; count += 1) {
-      if (isWoken || pending < client.maxPending) {
+      if (!this.isPaused && (isWoken || pending < client.maxPending)) {
         pending += 1;
         void attempt(`${this.keyPrefix}-${kind}-${count}`).finally(() => (pending -= 1));
       }

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { waitUnless } from '../../../lab/src/checks/expect.js';
 import { SITE, VIRTUAL_IP, VISITOR_ADDRESSES } from '../cluster/layout.js';
-import { SITE_ROOT_FILE } from '../cluster/site.js';
-import { fetchOnce } from './http.js';
+import { CACHED_TEXT, SITE_ROOT_FILE, STYLE_TEXT } from '../cluster/site.js';
+import { fetchResponse, type Response } from './http.js';
 
 /** As long as a browser waits. */
 const PAGE_TIMEOUT_MS = 120_000;
@@ -11,6 +11,8 @@ const PAGE_TIMEOUT_MS = 120_000;
  * used for this long, and not again until the director has forgotten it.
  */
 const VISIT_MS = 4000;
+/** A visitor with such a cookie bypasses the page cache, which would hide an outage of the store. */
+export const LOGIN_COOKIE = 'session=logged-in';
 
 /** The keys that the site has stored. */
 interface Stored {
@@ -30,9 +32,26 @@ const currentVisitor = (): string | undefined =>
   VISITOR_ADDRESSES[Math.floor(Date.now() / VISIT_MS) % VISITOR_ADDRESSES.length];
 
 /** Requests a path of the site by HTTPS, and verifies the certificate. */
-export function visit(path: string, localAddress = currentVisitor()): Promise<string> {
-  const [ca, headers] = [readFileSync(SITE_ROOT_FILE, 'utf8'), { host: SITE.domain }];
-  return fetchOnce({ host: siteAddress, localAddress, servername: SITE.domain, ca, path, headers }, PAGE_TIMEOUT_MS);
+function request(path: string, localAddress: string | undefined, cookie?: string): Promise<Response> {
+  const tls = { servername: SITE.domain, ca: readFileSync(SITE_ROOT_FILE, 'utf8') };
+  const headers = { host: SITE.domain, ...(cookie === undefined ? {} : { cookie }) };
+  return fetchResponse({ host: siteAddress, localAddress, ...tls, path, headers }, PAGE_TIMEOUT_MS);
+}
+
+/** Requests a path as a visitor who is logged in, and so needs the store for every response. */
+export async function visit(path: string, localAddress = currentVisitor()): Promise<string> {
+  const { headers, text } = await request(path, localAddress, LOGIN_COOKIE);
+  waitUnless(headers['x-page-cache'] === undefined, `${path} did not bypass the page cache.`);
+  return text;
+}
+
+/** Loads a page that may be cached and then its style sheet, as one anonymous visitor. */
+export async function expectCachedPage(): Promise<void> {
+  const visitor = currentVisitor();
+  for (const [path, wanted] of Object.entries({ '/news.php': CACHED_TEXT, '/style.css': STYLE_TEXT })) {
+    const { text } = await request(path, visitor);
+    waitUnless(text === wanted, `a wrong ${path}: ${text.slice(0, 200)}`);
+  }
 }
 
 export async function expectPage(path: string, wanted: string): Promise<void> {

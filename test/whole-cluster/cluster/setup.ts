@@ -14,7 +14,8 @@ const MAKE_HIGHLY_AVAILABLE = 'Make it highly available while a visitor writes';
 const STEPS: Steps = {
   'Let the first server host sites': ({ servers: [first] }) =>
     first.run(`directorate-setup --yes --hosting ${VIRTUAL_IP} --store-size 256M`),
-  'Add a site': (cluster) => cluster.cli(`sites add ${SITE.domain} --user ${SITE.name} --quota 100M --wait`),
+  'Add a site': (cluster) =>
+    cluster.cli(`sites add ${SITE.domain} --user ${SITE.name} --quota 100M --page-cache --wait`),
   'Publish the site': publishSite,
   "Slow the site's health checks down": slowHealthChecks,
   'Obtain a certificate': (cluster) => obtainCertificate(cluster),

@@ -14,6 +14,8 @@ export const UPLOAD_KEY_FILE = join(CLUSTER_DIRECTORY, 'upload-key');
 export const UPLOAD_ACCOUNT = 'owner';
 export const SITE_HOME = `/${SITE.name}`;
 export const PAGE_TEXT = 'The shop is open.';
+export const CACHED_TEXT = '<link rel="stylesheet" href="/style.css">The shop has news.';
+export const STYLE_TEXT = 'body { color: navy }';
 
 const CONNECT = `$db = new mysqli('localhost', '${SITE.name}', '${SITE.databasePassword}', '${SITE.name}');`;
 /** Appends a line under a lock, and exits with an error unless the line is on the disk. */
@@ -24,6 +26,8 @@ if (!$isWritten) throw new Exception('The line was not written.');`;
 /** The table has no unique key, so that a row which is stored twice can be seen. */
 const PAGES = {
   'index.html': PAGE_TEXT,
+  'news.php': `<?php header('X-Page-Cache-Seconds: 600') ?>${CACHED_TEXT}`,
+  'style.css': STYLE_TEXT,
   'install.php': `<?php ${CONNECT} $db->query('CREATE TABLE IF NOT EXISTS entry (id serial, name text)'); echo 'done';`,
   'who.php': `<?php echo gethostname(), ' ', $_SERVER['REMOTE_ADDR'];`,
   'file.php': `<?php ${append('lines', "$_GET['key']")} echo 'done';`,

@@ -16,6 +16,7 @@ import { reboots, switchovers, upgrades } from './planned.js';
 import { blackout, powerCuts } from './power.js';
 import { schedulers } from './schedulers.js';
 import { storeGaps } from './store-gaps.js';
+import { wordpressOnNfs } from './wordpress-on-nfs.js';
 
 const DEFAULT_TRIALS = [
   switchovers,
@@ -32,7 +33,14 @@ const DEFAULT_TRIALS = [
   fullDisk,
   schedulers,
 ];
-export const TRIALS: readonly Trial[] = [...DEFAULT_TRIALS, storeGaps, chaos, debianUpgrade, disasterRecovery];
+export const TRIALS: readonly Trial[] = [
+  ...DEFAULT_TRIALS,
+  storeGaps,
+  wordpressOnNfs,
+  chaos,
+  debianUpgrade,
+  disasterRecovery,
+];
 /** These change the machines for good. */
 const LAST_TRIALS = [debianUpgrade, disasterRecovery];
 

@@ -78,6 +78,14 @@ export class Experiment {
     return impact;
   }
 
+  /** Runs a measurement that the clients would disturb. Without them, nothing can judge `health` for that time. */
+  async withoutClients(measure: () => Promise<void>): Promise<void> {
+    this.clients.isPaused = true;
+    await measure().finally(() => (this.clients.isPaused = false));
+    await this.untilServed();
+    this.judgedUntilMs = Date.now();
+  }
+
   summarize(): string {
     const { attempts } = this.clients;
     const counts = CLIENT_KINDS.map(

@@ -5,7 +5,12 @@ import { CLUSTER_DIRECTORY } from '../cluster/cluster.js';
 const FIGURES_FILE = join(CLUSTER_DIRECTORY, 'figures.jsonl');
 
 /** What the trials measure for the benchmark `whole-cluster`. */
-export type Figure = 'planned-failures' | 'power-cut-failures' | 'store-switchover-seconds' | 'store-power-cut-seconds';
+export type Figure =
+  | 'planned-failures'
+  | 'power-cut-failures'
+  | 'store-switchover-seconds'
+  | 'store-power-cut-seconds'
+  | 'cached-power-cut-seconds';
 
 export function recordFigure(figure: Figure, value: number): void {
   appendFileSync(FIGURES_FILE, `${JSON.stringify([figure, value])}\n`);

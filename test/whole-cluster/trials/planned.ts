@@ -7,8 +7,8 @@ import { type Experiment, type Impact, NOTICE_MS, type Trial } from './experimen
 import { recordFigure } from './figures.js';
 
 /** The site's database is left out, because its handover ends the open sessions. */
-export const listFailedRequests = ({ page, file }: Impact): string[] =>
-  [...page.failures, ...file.failures].map(({ kind, failure }) => `${kind}: ${failure ?? ''}`);
+export const listFailedRequests = ({ page, cached, file }: Impact): string[] =>
+  [...page.failures, ...cached.failures, ...file.failures].map(({ kind, failure }) => `${kind}: ${failure ?? ''}`);
 
 export function expectNoFailedRequest(what: string, impact: Impact): void {
   const failures = listFailedRequests(impact);

@@ -1,14 +1,22 @@
 import type { Machine } from '../../../lab/src/install/machine.js';
-import { eventually, sleep } from '../../../lab/src/checks/expect.js';
+import { eventually, expect, sleep } from '../../../lab/src/checks/expect.js';
 import { RECOVERY_MS } from '../cluster/cluster.js';
 import type { Experiment, Impact, Trial } from './experiment.js';
 
-export function cutPowerUntilServed(experiment: Experiment, machine: Machine): Promise<Impact> {
-  return experiment.observe(`${machine.name} loses power`, async () => {
+export async function cutPowerUntilServed(experiment: Experiment, machine: Machine): Promise<Impact> {
+  const holdsStore = machine === (await experiment.cluster.findHolder('store-main'));
+  const impact = await experiment.observe(`${machine.name} loses power`, async () => {
     await machine.cutPower();
     await experiment.untilServed();
     await machine.boot();
   });
+  // Pages that wait for the store's failover have about the same gap as writes, however slow the host is.
+  const { cached, file } = impact;
+  expect(
+    !holdsStore || cached.gapMs < file.gapMs / 2,
+    `Cached pages waited for the store: their gap was ${cached.gapMs} ms, and that of writes ${file.gapMs} ms.`,
+  );
+  return impact;
 }
 
 export const powerCuts: Trial = {

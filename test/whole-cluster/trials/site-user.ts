@@ -3,6 +3,8 @@ import { SITE } from '../cluster/layout.js';
 
 export const SITE_DIRECTORY = `${usedAt('main')}/${SITE.name}`;
 
-/** Shell code that defines `as_site COMMAND...`, which runs a command as the site's user. */
-export const DEFINE_AS_SITE = `uid=$(stat -c %u ${SITE_DIRECTORY})
+/** Returns shell code that defines `as_site COMMAND...`, which runs a command as the owner of a site's directory. */
+export const defineAsSite = (directory: string): string => `uid=$(stat -c %u ${directory})
   as_site() { setpriv --reuid $uid --regid $uid --clear-groups "$@"; }`;
+
+export const DEFINE_AS_SITE = defineAsSite(SITE_DIRECTORY);
