@@ -1,3 +1,4 @@
+import type { QueryRunner } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { SiteAccounts } from '../../../apps/manager/src/databases/documents/site-accounts.js';
@@ -5,6 +6,7 @@ import { Mailboxes } from '../../../apps/manager/src/mail/objects/mailboxes.serv
 import { SYSTEM_ACTOR } from '../../../apps/manager/src/platform/actor/system-actor.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import type { FormerObject } from '../../../apps/manager/src/sites/objects/site-objects.js';
+import { OwnerLimits1799830000000 } from '../../../migrations/1799830000000-owner-limits.js';
 import { ApiClient, problemOf } from '../harness/api-client.js';
 import { apiRoutes } from '../harness/api-routes.js';
 import type { TestCluster } from '../harness/cluster.js';
@@ -146,6 +148,15 @@ describe('the limits of databases', () => {
     expect(await readShares()).toEqual([50, 50, 50, 50]);
     await cli('sites update data --max-database-connections 600');
     expect(await readShares()).toEqual([150, 150, 150, 150]);
+  });
+
+  it('are taken over from an earlier release: the quota of a removed database, and 100 connections per user', async () => {
+    await admin.delete(`/databases/${await requireAccepted(add(admin, 'former', { quotaMegabytes: 30 }))}`, ANY);
+    const runner = { query: (sql: string) => cluster.database.rows(sql) } as QueryRunner;
+    await new OwnerLimits1799830000000().down(runner);
+    await new OwnerLimits1799830000000().up(runner);
+    expect(await readSpec(site.path)).toMatchObject({ limits: { databaseConnections: 400 } });
+    expect(await addAndRead('former')).toMatchObject({ quotaMegabytes: 30 });
   });
 });
 

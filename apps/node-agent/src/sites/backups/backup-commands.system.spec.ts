@@ -1,5 +1,5 @@
 import { readdir, stat, writeFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { backupList, type SiteParts } from '#libs/contracts';
 import { DatabaseBackups } from './database-backups.js';
@@ -125,7 +125,7 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
   });
 
   it("keeps three dumps of the previous contents for an owner's restores, and all others", async () => {
-    const directory = join(node.directory, 'imports');
+    const directory = dirname((await node.agent.transfers.dump({ serviceId: server.id, database: shop.name })).file);
     const ofOwner = ['01', '02', '03'].map((day) => `shop-wp-202001${day}T000000000Z.before-owner-restore.sql.gz`);
     const ofAnotherDatabase = 'shop-wp-2-20190101T000000000Z.before-owner-restore.sql.gz';
     const others = [...(await readdir(directory)), ofAnotherDatabase];
