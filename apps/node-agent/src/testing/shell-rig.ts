@@ -1,10 +1,9 @@
-import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
+import type { Writable } from 'node:stream';
 import type { MachineState, ServedSite, ServedUploadAccount } from '#libs/contracts';
-import { BackgroundProcesses, SpawnRunner } from '#libs/host';
+import { BackgroundProcesses, SpawnRunner, startByFork } from '#libs/host';
 import { sandboxDirectoryOf } from '#libs/sites';
 import { freePort } from '#libs/testing';
 import { createHostKeys, type HostKey, keyBlobOf } from '#libs/uploads';
@@ -23,9 +22,10 @@ export interface Outcome {
 }
 
 export interface Client {
-  readonly process: ChildProcess;
+  readonly stdin: Writable;
   readonly ended: Promise<Outcome>;
   output(): string;
+  kill(): void;
 }
 
 /** A node's real web servers and sshd on loopback ports, and OpenSSH's clients, to which the node is `cluster`. */
@@ -34,7 +34,7 @@ export class ShellRig {
   /** Overrides what the node has found out about its sandboxes. */
   sandboxObstacle: string | undefined;
   private document: MachineState = documentOf(0);
-  private readonly clients: ChildProcess[] = [];
+  private readonly clients: Client[] = [];
 
   private constructor(
     readonly web: WebRig,
@@ -78,7 +78,11 @@ export class ShellRig {
     const publicKeys: string[] = [];
     for (const type of types) {
       const file = this.path(`client/${name}-${type}`);
-      await promisify(execFile)('ssh-keygen', ['-q', '-t', type, '-N', '', '-f', file]);
+      await new SpawnRunner().run({
+        program: 'ssh-keygen',
+        args: ['-q', '-t', type, '-N', '', '-f', file],
+        timeoutMs: 120_000,
+      });
       publicKeys.push(keyBlobOf(await readFile(`${file}.pub`, 'utf8')));
     }
     return { name, passwordHash: null, publicKeys, ftps: false };
@@ -117,20 +121,39 @@ export class ShellRig {
 
   /** Starts a program in the client's directory. Without `input`, its standard input stays open. */
   start(program: string, args: readonly string[], input?: string): Client {
-    const env = { PATH: '/usr/bin:/bin', HOME: this.path('client'), TERM: 'xterm', LC_ALL: 'C.UTF-8' };
-    const child = spawn(program, args, { cwd: this.path('client'), env });
-    this.clients.push(child);
+    const home = this.path('client');
+    const child = startByFork('env', [
+      `--chdir=${home}`,
+      `HOME=${home}`,
+      'TERM=xterm',
+      'LC_ALL=C.UTF-8',
+      program,
+      ...args,
+    ]);
     const texts = { stdout: '', stderr: '' };
     for (const name of ['stdout', 'stderr'] as const)
       child[name].setEncoding('utf8').on('data', (text: string) => (texts[name] += text));
     child.stdin.on('error', () => undefined);
     if (input !== undefined) child.stdin.end(input);
-    const ended = new Promise<Outcome>((resolve) => child.once('close', (status) => resolve({ status, ...texts })));
-    return { process: child, ended, output: () => texts.stdout + texts.stderr };
+    let hasEnded = false;
+    const client: Client = {
+      stdin: child.stdin,
+      ended: child.ended.then(({ code }) => ({ status: code, ...texts })).finally(() => (hasEnded = true)),
+      output: () => texts.stdout + texts.stderr,
+      kill: () => {
+        try {
+          if (!hasEnded && child.pid !== undefined) process.kill(child.pid, 'SIGKILL');
+        } catch {
+          // The client has just exited.
+        }
+      },
+    };
+    this.clients.push(client);
+    return client;
   }
 
   killClients(): void {
-    for (const client of this.clients.splice(0)) client.kill('SIGKILL');
+    for (const client of this.clients.splice(0)) client.kill();
   }
 
   private createPart(): ShellPart {

@@ -64,7 +64,7 @@ async function run(cluster: HostingCluster, measure: Measure): Promise<void> {
       return exitCode === 1 ? true : undefined;
     });
   }
-  expect((await session) !== 'ended normally', 'the client was not told that its session was ended');
+  expect((await session) !== 'ended normally', 'the killed session reported success');
   expectEqual(
     (await cluster.cli('sites', 'run', SITE, '--', 'ls', 'started')).trim(),
     'started',

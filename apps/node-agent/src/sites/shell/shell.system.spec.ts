@@ -36,7 +36,7 @@ describe.runIf(canOfferShells)('the shells of sites, with OpenSSH and real clien
 
   async function expectOpen(client: Client): Promise<void> {
     const word = randomBytes(8).toString('hex');
-    client.process.stdin?.write(`${word}\n`);
+    client.stdin.write(`${word}\n`);
     await expect.poll(() => client.output(), PATIENTLY).toContain(word);
   }
 
@@ -87,7 +87,7 @@ describe.runIf(canOfferShells)('the shells of sites, with OpenSSH and real clien
 
   it('gives a terminal with job control, in which Ctrl-C ends only the running program', async () => {
     const client = rig.start('ssh', [...asAda(), '-tt', 'shop.ada@cluster']);
-    const type = (text: string): void => void client.process.stdin?.write(text);
+    const type = (text: string): void => void client.stdin.write(text);
     await expect.poll(() => client.output(), PATIENTLY).toMatch(/\$ $/);
     type('sleep 900\n');
     await expect.poll(() => countSleepers(shop), PATIENTLY).toBe(1);
@@ -222,7 +222,7 @@ describe.runIf(canOfferShells)('the shells of sites, with OpenSSH and real clien
     while (sessions.length < CONNECTIONS_PER_SITE) sessions.push(await openSession());
     expect((await ssh('true', 'shop.bob', 'bob-ed25519')).stderr).toContain('already has 20 SSH connections');
     expect((await ssh('true', 'blog.bob', 'bob-ed25519')).status).toBe(0);
-    sessions[0]?.process.kill();
+    sessions[0]?.kill();
     await expect.poll(async () => (await ssh('true')).status, PATIENTLY).toBe(0);
   });
 
