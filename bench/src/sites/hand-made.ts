@@ -8,10 +8,10 @@ const FIRST_UID = 61_000;
 const LIMIT_MS = 120_000;
 
 /**
- * A directory on each node's own disk. It is served as `disk.anew.example`, and with cached open files as
+ * A directory on each node's own disk. It is served as `disk.plain.example`, and with cached open files as
  * `disk.open.example`.
  */
-export const DISK_FOLDER = `${WWW}/anew/html`;
+export const DISK_FOLDER = `${WWW}/plain/html`;
 
 const renderServer = (name: string, rest: string): string =>
   `server { listen ${PORT} ${name}; root ${WWW}/$site/html; disable_symlinks if_not_owner from=${WWW}/$site; ${rest} }`;
@@ -28,7 +28,7 @@ http {
   sendfile on;
   tcp_nopush on;
   map_hash_max_size 4096;
-  map $host $site { disk.anew.example anew; disk.open.example anew; include ${FOLDER}/names; }
+  map $host $site { disk.plain.example plain; disk.open.example plain; include ${FOLDER}/names; }
   ${renderServer('default_server', '')}
   ${renderServer('', 'server_name disk.open.example; open_file_cache max=2000 inactive=20s; open_file_cache_valid 1s;')}
 }`;

@@ -78,7 +78,7 @@ class SiteTrial {
    * Measures the milliseconds to serve a page that was read before, once from the store and once from the node's own
    * disk.
    */
-  async pages(name: 'anew' | 'open'): Promise<Pick<Comparison, 'ours' | 'peer'>> {
+  async pages(name: 'plain' | 'open'): Promise<Pick<Comparison, 'ours' | 'peer'>> {
     const node = this.cluster.lab.machine(NODE_A.name);
     const fill = (folder: string): string => `for i in $(seq ${FILES}); do printf %8000s x > ${folder}/$i.html; done`;
     const uid = this.uids.get(name) ?? 0;
@@ -132,7 +132,7 @@ async function measure({ projectDir, stateDir, say }: BenchPlace): Promise<reado
   try {
     const trial = await SiteTrial.prepare(cluster);
     // The first site starts the web servers.
-    await trial.live('anew');
+    await trial.live('plain');
     await trial.live('open', true);
     const [ours, peer]: [number[], number[]] = [[], []];
     for (let round = 1; round <= ROUNDS; round += 1) {
@@ -141,10 +141,10 @@ async function measure({ projectDir, stateDir, say }: BenchPlace): Promise<reado
       peer.push(byHand);
       say(`round ${round}: live after ${live.toFixed(2)} s, by hand ${byHand.toFixed(2)} s`);
     }
-    const own = { unit: 'ms', peerName: "the same nginx on the node's own disk", maxRatio: 1.25 } as const;
+    const own = { unit: 'ms', peerName: "one nginx by hand on the node's own disk", maxRatio: 1.25 } as const;
     return [
       { name: 'site-live', unit: 's', ours, peer, peerName: 'the same steps in a shell script', maxRatio: 1.2 },
-      { name: 'site-pages', ...(await trial.pages('anew')), ...own },
+      { name: 'site-pages', ...(await trial.pages('plain')), ...own },
       { name: 'site-pages-open', ...(await trial.pages('open')), ...own },
     ];
   } finally {

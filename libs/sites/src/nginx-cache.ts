@@ -156,7 +156,7 @@ export function renderCacheLocations(
 }
 
 /**
- * Renders the part with which the nginx of a store tells the front for how long it may store a response.
+ * Renders the part with which the nginx of a store decides for how long the front may store a response.
  *
  * nginx before 1.23 obeys only the last `Vary` line of a response, and shows only the first in a variable. So a page
  * with `Vary` needs the application's explicit permit, and the front keeps no variants beyond those in its key.

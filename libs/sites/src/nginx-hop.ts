@@ -2,7 +2,7 @@ import type { VisitorVariables } from './nginx-visitor.js';
 import { WEB_USER, type WebPlaces } from './site.js';
 import { word } from './word.js';
 
-/** The headers in which the front nginx tells the nginx of a store about a request. A visitor's own are replaced. */
+/** The headers in which the front nginx describes a request to the nginx of a store. A visitor's own are replaced. */
 export const HOP_HEADERS = { client: 'X-Directorate-Client', visit: 'X-Directorate-Visit' } as const;
 
 /** Only nginx may enter this directory, because whoever connects to a socket in it can claim any address. */

@@ -8,7 +8,7 @@ import { word } from './word.js';
 
 /** How much of the node's disk the request bodies of one site may fill while they arrive. */
 const BODIES_MEGABYTES = 4096;
-/** For methods that seldom have a body. With HTTP/2, nginx cannot tell in advance whether they have one. */
+/** For methods that seldom have a body. With HTTP/2, nginx cannot know in advance whether they have one. */
 const SMALL_BODY_MEGABYTES = 1;
 /** How many requests may wait for one store. Each uses two of a worker's 8,192 connections. */
 const WAITING_PER_STORE = 1024;

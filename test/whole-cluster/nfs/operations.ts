@@ -12,7 +12,7 @@ const PROGRAM = join(PROJECT, 'test/whole-cluster/nfs/count-operations.php');
 const MOST_OPERATIONS = 180;
 const WARMING_PAGES = 5;
 const COUNTED_PAGES = 11;
-/** Longer than the mount caches attributes, so that a page cannot look at the store without being counted. */
+/** Longer than the mount caches attributes, so that a page cannot read the store without being counted. */
 const CACHED_PAUSE_MS = 1300;
 
 interface Sample {

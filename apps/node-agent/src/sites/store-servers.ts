@@ -68,7 +68,7 @@ export class StoreServers implements MountListener {
     const socket = storeSocketOf(places, store);
     return new WebServer(this.home, {
       name: storeNginxNameOf(store),
-      // A request without a site is refused without a look at the store.
+      // A request without a site is refused before the store is read.
       probe: { ask: askSocket({ path: socket }, httpGet('/')), excusedBy: 'all' },
       killsWorkers: true,
       prepareStart: async (argv) => {
