@@ -41,7 +41,8 @@ async function untilServed(server: Machine, wanted: readonly string[]): Promise<
 /** A slow host cannot fail this, because only a request that begins after the documented time has to see the change. */
 async function expectNoticed(server: Machine, wanted: readonly string[], what: string): Promise<void> {
   // The visits keep PHP's worker and all caches in use.
-  for (const endMs = Date.now() + NOTICE_MS; Date.now() < endMs; await sleep(200)) await readRelease(server);
+  const endMs = Date.now() + NOTICE_MS;
+  while (Date.now() < endMs) await Promise.all([readRelease(server), sleep(200)]);
   expectEqual(await readRelease(server), [...wanted], `${server.name}, ${NOTICE_MS} ms after ${what}`);
 }
 
