@@ -2,14 +2,17 @@ import type { MigrationInterface, QueryRunner } from 'typeorm';
 
 /**
  * Adds the page cache and PHP's caches. Earlier revisions get the new columns too, so that a rollback turns the caches
- * off, and so that a site which a rollback brings back has its former store.
+ * off, and so that a site which a rollback brings back has its former store. As rows and revisions agree, the
+ * sites are not noted as changed.
  */
 export class PageCache1799800000000 implements MigrationInterface {
   async up(runner: QueryRunner): Promise<void> {
     await runner.query(`
       ALTER TABLE site ADD uses_page_cache boolean NOT NULL DEFAULT false, ADD caches_links boolean NOT NULL DEFAULT false,
         ADD former_store text, ADD pages_purged_at timestamptz(3), ADD php_restarted_at timestamptz(3);
+      ALTER TABLE site DISABLE TRIGGER note_touched_row;
       UPDATE site SET former_store = store.name FROM store WHERE store.id = site.store_id;
+      ALTER TABLE site ENABLE TRIGGER note_touched_row;
       UPDATE configuration_object o SET body = body || jsonb_build_object(
         'uses_page_cache', false,
         'caches_links', false,
