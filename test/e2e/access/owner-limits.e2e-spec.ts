@@ -1,4 +1,4 @@
-import type { QueryRunner } from 'typeorm';
+import { DataSource } from 'typeorm';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { SiteAccounts } from '../../../apps/manager/src/databases/documents/site-accounts.js';
@@ -152,9 +152,13 @@ describe('the limits of databases', () => {
 
   it('are taken over from an earlier release: the quota of a removed database, and 100 connections per user', async () => {
     await admin.delete(`/databases/${await requireAccepted(add(admin, 'former', { quotaMegabytes: 30 }))}`, ANY);
-    const runner = { query: (sql: string) => cluster.database.rows(sql) } as QueryRunner;
-    await new OwnerLimits1799830000000().down(runner);
-    await new OwnerLimits1799830000000().up(runner);
+    const [migration, runner] = [
+      new OwnerLimits1799830000000(),
+      cluster.manager.app.get(DataSource).createQueryRunner(),
+    ];
+    await runner.manager.transaction(() => migration.down(runner).then(() => migration.up(runner)));
+    await runner.release();
+    expect(await cluster.database.rows('SELECT FROM touched_row')).toEqual([]);
     expect(await readSpec(site.path)).toMatchObject({ limits: { databaseConnections: 400 } });
     expect(await addAndRead('former')).toMatchObject({ quotaMegabytes: 30 });
   });
