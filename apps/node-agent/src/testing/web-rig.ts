@@ -219,7 +219,11 @@ export class WebRig {
 
   private createPageCache(): PageCachePart {
     const { port, places, stores } = this;
-    const log = new Log('error', console.error, () => new Date());
+    const log = new Log(
+      'error',
+      (line) => void process.stderr.write(`${line}\n`),
+      () => new Date(),
+    );
     const node = { isServing: () => this.part.isServing(), member: () => null };
     // Some specs make `clock` run fast, which would keep the loop of this part busy.
     return new PageCachePart({ ...node, port, places, stores, commands: new SpawnRunner(), clock: systemClock, log });

@@ -15,7 +15,7 @@ my $SEARCHED = 'tmp/.session-lifetime';
 
 sub read_file {
   sysopen my $file, $_[0], O_RDONLY | O_NONBLOCK or return '';
-  sysread $file, my $text, $FILE_BYTES;
+  sysread($file, my $text, $FILE_BYTES);
   return $text // '';
 }
 
