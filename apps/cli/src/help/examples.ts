@@ -425,6 +425,7 @@ export const EXAMPLES: readonly string[] = [
   'revisions restore 41 --dry-run',
   'revisions undo 42',
   'revisions confirm 42',
+  'revisions settings --keep-days 180',
   'operations list --state failed',
   `operations show ${ID}`,
   `operations follow ${ID}`,

@@ -8,7 +8,7 @@ import { type CertificateRecord, usesAutomaticHttps } from '../../https/model/au
 import { siteHttpsStatusOf } from '../../https/model/https-status.js';
 import { readCertificateRecords, readThumbprint } from '../../https/model/read-certificates.js';
 import { SiteMoveRepository } from '../../storage/model/site-move.repository.js';
-import { findCacheSupport, toPageCacheStatus } from '../caches/page-cache-status.js';
+import { findCacheSupport, toPageCacheStatus } from '../page-cache/page-cache-status.js';
 import { readCacheCounts } from '../model/cache-counts.js';
 import { PhpReports } from '../php/php-reports.js';
 import { showRequestSettings } from '../requests/request-settings.js';

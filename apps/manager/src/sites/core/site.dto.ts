@@ -32,7 +32,7 @@ import { MOVE_PHASES, type MovePhase } from '../../storage/model/site-move.js';
 import { IsDocumentRoot, SiteLimitsSpec, SitePhpSettings, SitePhpStatusView } from '../php/site-php.dto.js';
 import { SiteRequestSettings } from '../requests/request-settings.dto.js';
 import { StoreForecastView } from '../../storage/stores/store.dto.js';
-import { PageCacheStatusView } from '../caches/page-cache.dto.js';
+import { PageCacheStatusView } from '../page-cache/page-cache.dto.js';
 import { SiteBackupStatusView } from './backup-times.dto.js';
 
 const DOMAINS_MAX = 100;

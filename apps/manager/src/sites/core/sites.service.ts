@@ -25,7 +25,7 @@ import { assertDomainsCauseNoLoop } from '../requests/redirect-loops.js';
 import { mergeRequestSettings } from '../requests/request-settings.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import { StoreUsage } from '../../storage/stores/store-usage.js';
-import { UNUSED_WITH_APACHE } from '../caches/page-cache-status.js';
+import { UNUSED_WITH_APACHE } from '../page-cache/page-cache-status.js';
 import { uncovered } from './certificate.js';
 import {
   assertNotStoppedByOperator,
