@@ -125,4 +125,11 @@ describe.skipIf(!canServe)('what the sites of a node share', { timeout: 120_000 
     await rig.part.storeServers.afterMount('s2');
     await expect.poll(() => rig.get(far)).toMatchObject({ body: 'on the new mount' });
   });
+
+  it('lets go of a store that was unmounted, even if the new mount fails', async () => {
+    await rig.part.storeServers.beforeUnmount('s2', true);
+    await rename(join(rig.root, 'stores/s2'), join(rig.root, 'stores/unmounted'));
+    await rig.addStore('s2');
+    await expect.poll(() => rig.get(far), { timeout: 90_000 }).toMatchObject({ status: 503 });
+  });
 });

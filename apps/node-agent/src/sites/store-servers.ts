@@ -12,6 +12,8 @@ export interface StoreServersOptions {
 
 /** What nginx needs of the node. On Debian, the last four are links into `/usr`. */
 const SYSTEM_PATHS = ['/usr', '/etc', '/bin', '/sbin', '/lib', '/lib64'];
+/** Longer than an unmount may take. */
+const REMOUNT_MS = 21_000;
 const NGINX_TEMPORARY_FILES = '/var/lib/nginx';
 
 /** Without `--dir`, bubblewrap would create the parents of the target for root alone. */
@@ -21,6 +23,8 @@ const bind = (option: string, source: string, target: string): string[] => ['--d
 export class StoreServers implements MountListener {
   /** Whether this node can create sandboxes. It applies from the next start of each nginx. */
   canConfine = false;
+  /** The stores that were unmounted, and whose nginx still has the former mount. */
+  private readonly unmounted = new Set<string>();
   private readonly servers = new Map<string, WebServer>();
 
   constructor(
@@ -54,11 +58,19 @@ export class StoreServers implements MountListener {
   }
 
   async beforeUnmount(store: string, willReturn: boolean): Promise<void> {
-    if (!willReturn) await this.servers.get(store)?.end();
+    if (!willReturn) return this.servers.get(store)?.end();
+    // If the new mount fails, nginx must still let go of the former one, whose device may be needed elsewhere.
+    this.unmounted.add(store);
+    void this.home.clock
+      .sleep(REMOUNT_MS)
+      .then(() => (this.unmounted.has(store) ? this.afterMount(store) : undefined))
+      // The supervisor reports an nginx that does not start.
+      .catch(() => undefined);
   }
 
   /** A confined nginx would keep using the former mount. */
   async afterMount(store: string): Promise<void> {
+    this.unmounted.delete(store);
     await this.servers.get(store)?.replace();
   }
 
