@@ -13,14 +13,15 @@ interface CacheAction {
   readonly problem: ReactElement | null;
 }
 
+const REQUESTS = {
+  'purge-cache': (id: string) => api.POST('/api/v1/sites/{id}/purge-cache', { params: { path: { id } } }),
+  'restart-php': (id: string) => api.POST('/api/v1/sites/{id}/restart-php', { params: { path: { id } } }),
+};
+
 /** Provides the button that purges a site's page cache or restarts its PHP. */
-export function useCacheAction(
-  site: Schemas['SiteView'],
-  action: 'purge-cache' | 'restart-php',
-  label: string,
-): CacheAction {
+export function useCacheAction(site: Schemas['SiteView'], action: keyof typeof REQUESTS, label: string): CacheAction {
   const request = useMutation({
-    mutationFn: () => answerOf(api.POST(`/api/v1/sites/{id}/${action}`, { params: { path: { id: site.id } } })),
+    mutationFn: () => answerOf(REQUESTS[action](site.id)),
     onSuccess: useSiteChange(),
   });
   return {
