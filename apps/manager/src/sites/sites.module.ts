@@ -47,7 +47,7 @@ import { HostingMeasures } from './measures.js';
 import { SiteEntity } from './model/site.entity.js';
 import { LimitWatch } from './php/limit-watch.js';
 import { PhpVersionWatch } from './php/version-watch.js';
-import { readServedRequestRules } from './requests/request-rules.js';
+import { readServedRequestRules } from './request-rules/request-rules.js';
 import { SuspensionGuard } from './objects/suspension.guard.js';
 import { PoolGate } from './rolling/pool-gate.js';
 import { RollWatch } from './rolling/roll-watch.js';

@@ -24,7 +24,7 @@ import { DEFAULT_FIRST } from '../../storage/stores/store-views.js';
 import { checkedPair } from './certificate.js';
 import { publicSuffixes } from './public-suffixes.js';
 import { DEFAULT_PHP_COLUMNS, mergePhpSpec } from '../php/php-spec.js';
-import { mergeRequestSettings, NEW_REQUEST_SETTINGS } from '../requests/request-settings.js';
+import { mergeRequestSettings, NEW_REQUEST_SETTINGS } from '../request-rules/request-settings.js';
 import type { CreateSite, SiteCertificateSpec } from './site.dto.js';
 import { SiteEntity } from '../model/site.entity.js';
 

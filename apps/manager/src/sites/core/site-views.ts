@@ -8,10 +8,10 @@ import { type CertificateRecord, usesAutomaticHttps } from '../../https/model/au
 import { siteHttpsStatusOf } from '../../https/model/https-status.js';
 import { readCertificateRecords, readThumbprint } from '../../https/model/read-certificates.js';
 import { SiteMoveRepository } from '../../storage/model/site-move.repository.js';
-import { findCacheSupport, toPageCacheStatus } from '../page-cache/page-cache-status.js';
+import { findCacheSupport, toPageCacheStatus } from './page-cache-status.js';
 import { readCacheCounts } from '../model/cache-counts.js';
 import { PhpReports } from '../php/php-reports.js';
-import { showRequestSettings } from '../requests/request-settings.js';
+import { showRequestSettings } from '../request-rules/request-settings.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import { forecastOf } from '../../storage/stores/forecast.js';
 import { StoreUsage } from '../../storage/stores/store-usage.js';

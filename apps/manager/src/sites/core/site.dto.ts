@@ -30,9 +30,9 @@ import { HTTPS_MODES, type HttpsMode, SITE_STATES, type SiteState } from '../mod
 import { HttpsStatusView } from '../../https/model/https-status.dto.js';
 import { MOVE_PHASES, type MovePhase } from '../../storage/model/site-move.js';
 import { IsDocumentRoot, SiteLimitsSpec, SitePhpSettings, SitePhpStatusView } from '../php/site-php.dto.js';
-import { SiteRequestSettings } from '../requests/request-settings.dto.js';
+import { SiteRequestSettings } from '../request-rules/request-settings.dto.js';
 import { StoreForecastView } from '../../storage/stores/store.dto.js';
-import { PageCacheStatusView } from '../page-cache/page-cache.dto.js';
+import { PageCacheStatusView } from './page-cache.dto.js';
 import { SiteBackupStatusView } from './backup-times.dto.js';
 
 const DOMAINS_MAX = 100;

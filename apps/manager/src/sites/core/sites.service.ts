@@ -21,11 +21,11 @@ import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { canonicalAddress } from '#libs/domain';
 import type { OperationSubject } from '../../records/operations/operation.js';
 import { assertServable, DEFAULT_PHP_COLUMNS, mergePhpSpec } from '../php/php-spec.js';
-import { assertDomainsCauseNoLoop } from '../requests/redirect-loops.js';
-import { mergeRequestSettings } from '../requests/request-settings.js';
+import { assertDomainsCauseNoLoop } from '../request-rules/redirect-loops.js';
+import { mergeRequestSettings } from '../request-rules/request-settings.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import { StoreUsage } from '../../storage/stores/store-usage.js';
-import { UNUSED_WITH_APACHE } from '../page-cache/page-cache-status.js';
+import { UNUSED_WITH_APACHE } from './page-cache-status.js';
 import { uncovered } from './certificate.js';
 import {
   assertNotStoppedByOperator,

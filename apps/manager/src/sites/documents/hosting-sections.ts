@@ -21,7 +21,7 @@ import { usesAutomaticHttps } from '../../https/model/automatic-certificate.js';
 import { isCopied, isPaused, type SiteCopyRow, type SiteMove } from '../../storage/model/site-move.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import { selectNodeLimits } from '../model/site-totals.js';
-import { withholdProtectedSites } from '../requests/request-rules.js';
+import { withholdProtectedSites } from '../request-rules/request-rules.js';
 import { isOn, hostNodeIdOf, livingReplica } from '../../storage/model/replica.js';
 import type { StoreEntity } from '../../storage/model/store.entity.js';
 import type { StoreUser } from '../../storage/stores/store-users.js';

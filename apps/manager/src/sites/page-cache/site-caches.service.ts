@@ -9,7 +9,7 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import { type AdvisedSite, SitesService } from '../core/sites.service.js';
 import { markPagesPurged, markPhpRestarted } from '../model/cache-times.js';
 import type { SiteEntity } from '../model/site.entity.js';
-import { describeOutdated, findCacheSupport } from './page-cache-status.js';
+import { describeOutdated, findCacheSupport } from '../core/page-cache-status.js';
 
 const ACTIONS = { purge: 'site.purge-cache', restart: 'site.restart-php' } as const;
 const REQUESTS_PER_MINUTE = 10;

@@ -18,7 +18,7 @@ import {
   type ProtectedDirectory,
   readProtectedDirectories,
   toServedDirectory,
-} from './request-rules.js';
+} from '../request-rules/request-rules.js';
 
 type Spec = ProtectedDirectory['spec'];
 

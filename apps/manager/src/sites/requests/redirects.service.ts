@@ -9,8 +9,8 @@ import { kindBodies } from '../../changes/kinds/kind-bodies.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { SiteObjects } from '../objects/site-objects.js';
-import { assertRedirectEnds } from './redirect-loops.js';
-import { readRedirects, type Redirect, toServedRedirect } from './request-rules.js';
+import { assertRedirectEnds } from '../request-rules/redirect-loops.js';
+import { readRedirects, type Redirect, toServedRedirect } from '../request-rules/request-rules.js';
 
 const kind = kindOf('redirect');
 

@@ -11,7 +11,6 @@ import {
   type SiteApache,
   type WebPlaces,
 } from '#libs/sites';
-import type { Sandboxes } from '../sandbox/sandboxes.js';
 
 const IDLE_SECONDS = 300;
 
@@ -27,7 +26,7 @@ export class PhpPools {
   constructor(
     private readonly port: SitePort,
     private readonly places: WebPlaces,
-    private readonly sandboxes: Pick<Sandboxes, 'isAvailable' | 'versionOf'>,
+    private readonly sandboxes: { readonly isAvailable: boolean; versionOf(user: string): string },
   ) {
     this.directory = poolsDirectoryOf(places);
   }
