@@ -337,7 +337,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     expect(answered).toBe(0);
     expect((await serve({ ...shop, store: 's2' }, plain, blog)).failures).toEqual([]);
     const bodies = (await Promise.all(patient)).map(({ body }) => body);
-    expect(bodies).toEqual([0, 6].map((length) => `moved ${root}/stores/s2/shop/html ${length}`));
+    expect(bodies).toEqual([0, 6].map((length) => `moved ${root}/www/shop/html ${length}`));
   }, 60_000);
 
   it('shows that a site is suspended, and reports an unhealthy store to the directors', async () => {
