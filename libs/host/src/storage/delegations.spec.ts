@@ -1,8 +1,8 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import { preventWriteDelegations } from './delegations.js';
+import { preventDirectoryDelegations, preventWriteDelegations } from './delegations.js';
 
 it.each([
   ['6.1.0-50-amd64', '1\n'],
@@ -16,4 +16,15 @@ it.each([
   await writeFile(path, '1\n');
   await preventWriteDelegations(release, path);
   expect(await readFile(path, 'utf8')).toBe(expected);
+});
+
+it('turns directory delegations off if the kernel has them', async () => {
+  const directory = await mkdtemp(join(tmpdir(), 'directorate-delegations-'));
+  onTestFinished(() => rm(directory, { recursive: true }));
+  const path = join(directory, 'directory_delegations');
+  await preventDirectoryDelegations(path);
+  expect(await readdir(directory)).toEqual([]);
+  await writeFile(path, 'Y\n');
+  await preventDirectoryDelegations(path);
+  expect(await readFile(path, 'utf8')).toBe('N\n');
 });

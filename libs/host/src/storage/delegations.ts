@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { isAtLeast } from '../ipvs/ipvs-modules.js';
 
@@ -11,4 +12,15 @@ const LEASES = '/proc/sys/fs/leases-enable';
  */
 export async function preventWriteDelegations(kernelRelease: string, switchPath = LEASES): Promise<void> {
   if (isAtLeast(kernelRelease, WRITE_DELEGATIONS_SINCE)) await writeFile(switchPath, '0\n');
+}
+
+const DIRECTORY_DELEGATIONS = '/sys/module/nfsv4/parameters/directory_delegations';
+
+/**
+ * Keeps the NFS client from asking for directory delegations until the next boot. The server refuses that request to
+ * whoever may not list the directory, and the whole lookup then fails. Neither root nor nginx may list a site's home.
+ */
+export async function preventDirectoryDelegations(switchPath = DIRECTORY_DELEGATIONS): Promise<void> {
+  // Older kernels have neither the feature nor the switch.
+  if (existsSync(switchPath)) await writeFile(switchPath, 'N\n');
 }

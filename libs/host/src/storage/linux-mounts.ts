@@ -20,6 +20,7 @@ import {
 import type { CommandRunner } from '../command/command-runner.js';
 import { atOnce } from '../files/at-once.js';
 import { missingPackagesOf } from '../command/installed.js';
+import { preventDirectoryDelegations } from './delegations.js';
 import { areAllStalled } from './stalled-connections.js';
 import type { MountAnswer, MountPort, DiskSpace } from './storage-ports.js';
 import { errorOutputOf } from '../command/command-failed.js';
@@ -80,6 +81,8 @@ export class LinuxMounts implements MountPort {
       case 'mount-nfs':
         await this.prepare(step.target);
         await this.mountFromAny(step.source, step.target);
+        // The mount has loaded the module. A container cannot change its parameters, but can use the mount.
+        await preventDirectoryDelegations().catch(() => undefined);
         return;
       case 'unmount':
         await this.unmount(step.target, step.isLazy);
