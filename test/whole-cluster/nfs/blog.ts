@@ -23,8 +23,12 @@ export async function addBlog(cluster: WholeCluster, server: Machine): Promise<v
     const wordpress = `--with-wordpress wordpress.tar.gz --admin-email owner@${BLOG.domain}`;
     await cluster.cli(`sites add ${BLOG.domain} --user ${BLOG.name} ${wordpress} --automatic-https disabled --wait`);
   }
-  const plugin = `${MOUNT_POINT}/${BLOG.name}/html/wp-content/mu-plugins/*.php`;
-  await eventually("the page cache's plugin", RECOVERY_MS, () => server.run(`ls ${plugin}`), 3000);
+  const plugin = 'html/wp-content/mu-plugins/directorate-page-cache.php';
+  // The NFS server does not let root into a site's directory.
+  const asSite = `perl /run/directorate-web/sandbox/enter.pl ${BLOG.name}`;
+  await eventually("the page cache's plugin", RECOVERY_MS, () => server.run(`${asSite} ls ${plugin}`), 3000);
+  // After a write, the NFS client of a new kernel would ask for a directory delegation, which root is refused.
+  await server.run(`${asSite} sh -c 'touch written && rm written' && sleep 2 && ${asSite} true`);
   expectEqual((await findSite())?.status.php.unsandboxedOn, [], 'the nodes without a sandbox');
 }
 

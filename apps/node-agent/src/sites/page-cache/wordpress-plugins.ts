@@ -1,6 +1,5 @@
 import type { ServedSite } from '#libs/contracts';
-import { messageOf } from '#libs/errors';
-import { type CommandLine, type CommandRunner, embedFile } from '#libs/host';
+import { type CommandLine, type CommandRunner, embedFile, errorOutputOf } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { servesCachedPages } from '../../shared/site-states.js';
@@ -75,7 +74,7 @@ export class WordpressPlugins {
       await commands.run({ ...command, stdin: PLUGIN, timeoutMs: TIMEOUT_MS });
       return true;
     } catch (error) {
-      log.warn('cannot give a site the plugin of the page cache', { site: user, error: messageOf(error).slice(-300) });
+      log.warn('cannot give a site the plugin of the page cache', { site: user, error: errorOutputOf(error) });
       return false;
     }
   }
