@@ -38,3 +38,60 @@ const TYPES: Readonly<Record<string, string>> = {
 export const MORE_MEDIA_TYPES = `types {\n${Object.entries(TYPES)
   .map(([type, extensions]) => `  ${type} ${extensions};\n`)
   .join('')}}`;
+
+/**
+ * Extensions of files that are usually large. They are read in threads, so that a slow store does not block other
+ * visitors.
+ */
+export const LARGE_FILE_EXTENSIONS = [
+  '7z',
+  'avi',
+  'bz2',
+  'deb',
+  'dmg',
+  'exe',
+  'flac',
+  'gz',
+  'iso',
+  'm4a',
+  'm4v',
+  'mkv',
+  'mov',
+  'mp3',
+  'mp4',
+  'mpe?g',
+  'msi',
+  'ogg',
+  'ogv',
+  'pdf',
+  'rar',
+  'rpm',
+  'tar',
+  'tgz',
+  'wav',
+  'webm',
+  'wmv',
+  'xz',
+  'zip',
+  'zst',
+];
+
+/** The media types that nginx compresses. */
+export const COMPRESSED_MEDIA_TYPES = [
+  'text/plain',
+  'text/css',
+  'text/csv',
+  'text/xml',
+  'text/javascript',
+  'application/javascript',
+  'application/json',
+  'application/manifest+json',
+  'application/wasm',
+  'application/xhtml+xml',
+  'application/xml',
+  'application/rss+xml',
+  'application/atom+xml',
+  'image/svg+xml',
+  'font/ttf',
+  'font/otf',
+];

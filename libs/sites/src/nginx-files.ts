@@ -1,5 +1,5 @@
 import { PHP_SOURCE } from './apache.js';
-import { MORE_MEDIA_TYPES } from './media-types.js';
+import { COMPRESSED_MEDIA_TYPES, LARGE_FILE_EXTENSIONS, MORE_MEDIA_TYPES } from './media-types.js';
 import { renderApacheProxy } from './nginx-apache.js';
 import { renderCachePermit } from './nginx-cache.js';
 import { FORWARDED_VISITOR, HOP_HEADERS, renderMainContext, storeSocketOf, tableSize } from './nginx-hop.js';
@@ -48,62 +48,6 @@ const FASTCGI_PARAMETERS: Readonly<Record<string, string>> = {
   HTTP_PROXY: '""',
   ...Object.fromEntries(Object.values(HOP_HEADERS).map((name) => [toCgiName(name), '"" if_not_empty'])),
 };
-
-/**
- * Extensions of files that are usually large. They are read in threads, so that a slow store does not block other
- * visitors.
- */
-const LARGE = [
-  '7z',
-  'avi',
-  'bz2',
-  'deb',
-  'dmg',
-  'exe',
-  'flac',
-  'gz',
-  'iso',
-  'm4a',
-  'm4v',
-  'mkv',
-  'mov',
-  'mp3',
-  'mp4',
-  'mpe?g',
-  'msi',
-  'ogg',
-  'ogv',
-  'pdf',
-  'rar',
-  'rpm',
-  'tar',
-  'tgz',
-  'wav',
-  'webm',
-  'wmv',
-  'xz',
-  'zip',
-  'zst',
-];
-
-const COMPRESSED = [
-  'text/plain',
-  'text/css',
-  'text/csv',
-  'text/xml',
-  'text/javascript',
-  'application/javascript',
-  'application/json',
-  'application/manifest+json',
-  'application/wasm',
-  'application/xhtml+xml',
-  'application/xml',
-  'application/rss+xml',
-  'application/atom+xml',
-  'image/svg+xml',
-  'font/ttf',
-  'font/otf',
-];
 
 /**
  * Sends the requested file. try_files would open it twice, which is slow on NFS, and would take an unreadable file for a
@@ -176,7 +120,7 @@ gzip on;
 gzip_vary on;
 gzip_proxied any;
 gzip_min_length 1024;
-gzip_types ${COMPRESSED.join(' ')};
+gzip_types ${COMPRESSED_MEDIA_TYPES.join(' ')};
 # The front has checked the sizes, and has received the whole body.
 client_max_body_size 0;
 large_client_header_buffers 8 16k;
@@ -277,7 +221,7 @@ ${rules.join('\n')}
   location ~* ${PHP_SOURCE} {
     ${neverServed}
   }
-  location ~* \\.(${LARGE.join('|')})\\z {
+  location ~* \\.(${LARGE_FILE_EXTENSIONS.join('|')})\\z {
     ${REFUSE_CLOSED}
     aio threads;
     ${SEND_FILE}
