@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import { gunzipSync } from 'node:zlib';
 
 export interface PageRequest {
-  /** It is sent as it is, without any normalization. */
+  /** The path is sent unchanged, so that a test can request `/a/../b` or `//a`. */
   readonly path: string;
   readonly method?: string;
   readonly headers?: OutgoingHttpHeaders;

@@ -92,7 +92,7 @@ describe.skipIf(!canServe)('PHP-FPM of each site', { timeout: 60_000 }, () => {
     const name = `/tmp/${ulid()}`;
     expect(await shell(shop, `echo own > ${name}; cat ${name}`)).toBe('own\n');
     expect([await shell(blog, `cat ${name}`), existsSync(name)]).toEqual(['', false]);
-    // The first process belongs to bubblewrap.
+    // The sandbox shows only the site's own processes, and bubblewrap's process 1, which runs as root.
     expect(await shell(blog, 'stat -c %u /proc/[0-9]* | sort -u')).toBe(`0\n${blog.uid}\n`);
   });
 
