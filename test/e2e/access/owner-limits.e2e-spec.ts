@@ -269,9 +269,10 @@ describe('a site that an operator has suspended', () => {
       ({ method, path }) => method !== 'GET' && path.startsWith('/api/v1/sites/{id}/') && !path.endsWith('/examine'),
     );
     expect(actions.length).toBeGreaterThan(10);
-    for (const { path, example } of actions) {
-      const { status } = await site.owner.post(path.replace('/api/v1/sites/{id}', site.path), example ?? {});
-      expect(status, path).toBe(403);
+    for (const { method, path, example } of actions) {
+      const url = path.replace('/api/v1/sites/{id}', site.path);
+      const answer = await (method === 'DELETE' ? site.owner.delete(url, ANY) : site.owner.post(url, example ?? {}));
+      expect(answer.status, `${method} ${path}`).toBe(403);
     }
   });
 
