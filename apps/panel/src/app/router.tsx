@@ -129,6 +129,10 @@ const hosting = [
     '/sites/$siteId',
     lazyPage(() => import('../pages/sites/site.js'), 'SitePage'),
   ),
+  page(
+    '/sites/$siteId/$tab',
+    lazyPage(() => import('../pages/sites/site.js'), 'SitePage'),
+  ),
 ] as const;
 
 const sms = [

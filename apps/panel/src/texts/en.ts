@@ -34,6 +34,7 @@ import { siteBackups } from './en/site-backups.js';
 import { siteComparison } from './en/site-comparison.js';
 import { accountImports } from './en/account-imports.js';
 import { siteImports } from './en/site-imports.js';
+import { sitePage } from './en/site-page.js';
 import { sitePhp } from './en/site-php.js';
 import { siteRequests } from './en/site-requests.js';
 import { smsOperation } from './en/sms-operation.js';
@@ -93,6 +94,7 @@ export const en = {
   ...siteComparison,
   ...siteImports,
   ...accountImports,
+  ...sitePage,
   ...sitePhp,
   ...siteRequests,
   ...sms,

@@ -1,6 +1,6 @@
 import { Card, CardBody, CardTitle, DescriptionList, Alert } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
-import { useParams } from '@tanstack/react-router';
+import { Link, useParams } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { grantedSite, siteQuery } from '../../api/hosting.js';
@@ -15,26 +15,15 @@ import type { ShownState } from '../../ui/shown-state.js';
 import { space } from '../../ui/space.js';
 import { StateLabel } from '../../ui/state-label.js';
 import { Usage } from '../../ui/usage.js';
-import { BackupsCard } from './backups/backups-card.js';
-import { CronJobsCard } from './cron/cron-jobs-card.js';
-import { HtaccessCard } from './htaccess/htaccess-card.js';
-import { HttpsCard } from '../https/https-card.js';
-import { DatabaseCards } from '../databases/database-cards.js';
-import { LogsCard } from './logs/logs-card.js';
 import { CopiesCard } from '../storage/moves/copies-card.js';
 import { MoveCard } from '../storage/moves/move-card.js';
 import { MoveDialog } from '../storage/moves/move-dialog.js';
-import { PageCacheCard } from './php/page-cache-card.js';
-import { PhpCard } from './php/php-card.js';
-import { RequestRuleCards, RequestsCard } from './requests/request-cards.js';
-import { ShellCard } from './shell/shell-card.js';
 import { siteHealth } from './site-health.js';
+import { SITE_TABS } from './site-tabs.js';
+import { TabContent } from './tab-content.js';
 import { SiteTest } from './site-test.js';
 import { SiteChangeDialog, type SiteChange } from './site-change.js';
 import { TrafficCard } from './logs/traffic-card.js';
-import { DnsZonesCard } from '../dns/dns-zones-card.js';
-import { MailCards } from '../mail/mail-cards.js';
-import { UploadAccountsCard } from './uploads/upload-accounts-card.js';
 import { InstallWordpressButton } from './wordpress/wordpress.js';
 
 type Site = Schemas['SiteView'];
@@ -135,7 +124,7 @@ function Settings({ site }: { site: Site }): ReactElement {
   );
 }
 
-function Content({ site }: { site: Site }): ReactElement {
+function Overview({ site }: { site: Site }): ReactElement {
   const { name, title, spec, status } = site;
   const { usedBytes } = status;
   const { state, reason } = siteHealth(site);
@@ -179,24 +168,32 @@ function Content({ site }: { site: Site }): ReactElement {
             {spec.state === 'active' && <SiteTest siteId={site.id} />}
           </CardBody>
         </Card>
-        <PhpCard site={site} />
-        {spec.state !== 'archived' && (spec.php || spec.usesPageCache) && <PageCacheCard site={site} />}
-        <RequestsCard site={site} />
-        {spec.certificate === null && spec.state !== 'archived' && <HttpsCard site={site} />}
         {status.copies.length > 0 && !isCustomer && <CopiesCard site={site} />}
       </div>
-      <UploadAccountsCard site={site} />
-      {spec.state !== 'archived' && <ShellCard site={site} />}
-      <DatabaseCards site={site} />
-      <CronJobsCard site={site} />
-      <RequestRuleCards site={site} />
-      <DnsZonesCard site={site} />
-      <MailCards site={site} />
-      {spec.state !== 'archived' && <BackupsCard site={site} />}
-      {spec.state !== 'archived' && <LogsCard siteId={site.id} />}
       <TrafficCard siteId={site.id} />
-      {spec.state === 'active' && <HtaccessCard site={site} />}
     </div>
+  );
+}
+
+function Content({ site }: { site: Site }): ReactElement {
+  const params = useParams({ strict: false });
+  const current = SITE_TABS.find((tab) => tab === params.tab);
+  return (
+    <>
+      <nav className="views site-tabs" aria-label={texts.sitePage.sections}>
+        <Link to="/sites/$siteId" params={{ siteId: site.id }} activeOptions={{ exact: true }}>
+          {texts.sitePage.overview}
+        </Link>
+        {SITE_TABS.map((tab) => (
+          <Link key={tab} to="/sites/$siteId/$tab" params={{ siteId: site.id, tab }}>
+            {texts.sitePage.tabs[tab]}
+          </Link>
+        ))}
+      </nav>
+      <div className="stack">
+        {current === undefined ? <Overview site={site} /> : <TabContent site={site} tab={current} />}
+      </div>
+    </>
   );
 }
 
