@@ -80,7 +80,7 @@ export function Views(): ReactElement | null {
   return (
     <nav className="views" aria-label={entry.text}>
       {entry.views.map(({ to, text }) => (
-        <Link key={to} to={to}>
+        <Link key={to} to={to} activeOptions={{ exact: true, includeSearch: false }}>
           {text}
         </Link>
       ))}

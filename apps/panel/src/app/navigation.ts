@@ -50,8 +50,43 @@ const NAVIGATION: readonly Group[] = [
       { to: '/accounts', text: texts.accounts.title },
       { to: '/plans', text: texts.plans.title },
       { to: '/account-imports', text: texts.accountImports.title },
-      { to: '/database-services', text: texts.databaseServices.nav },
-      { to: '/backups', text: texts.backups.title },
+      {
+        to: '/databases',
+        text: texts.nav.databases,
+        views: [
+          { to: '/databases', text: texts.nav.databases },
+          { to: '/database-services', text: texts.nav.servers },
+        ],
+      },
+      {
+        to: '/mail',
+        text: texts.nav.mail,
+        views: [
+          { to: '/mail', text: texts.nav.domains },
+          { to: '/mail/mailboxes', text: texts.nav.mailboxes },
+          { to: '/mail/queue', text: texts.nav.queue },
+          { to: '/mail/trace', text: texts.nav.trace },
+          { to: '/mail/service', text: texts.nav.mailService },
+        ],
+      },
+      {
+        to: '/dns',
+        text: texts.nav.dns,
+        views: [
+          { to: '/dns', text: texts.nav.zones },
+          { to: '/dns/name-servers', text: texts.nav.nameServers },
+        ],
+      },
+      {
+        to: '/backups',
+        text: texts.backups.title,
+        views: [
+          { to: '/backups', text: texts.backups.destination },
+          { to: '/backups/sites', text: texts.sites.title },
+          { to: '/backups/manager', text: texts.nav.manager },
+          { to: '/backups/schedule', text: texts.nav.schedule },
+        ],
+      },
       { to: '/certificate-authorities', text: texts.https.toAuthorities },
       { to: '/service-domains', text: texts.serviceDomains.title },
       { to: '/trusted-proxies', text: texts.trustedProxies.title },

@@ -98,6 +98,50 @@ const hosting = [
     lazyPage(() => import('../pages/sites/backups/cluster/backups.js'), 'BackupsPage'),
   ),
   page(
+    '/backups/sites',
+    lazyPage(() => import('../pages/sites/sites-backups.js'), 'SitesBackupsPage'),
+  ),
+  page(
+    '/backups/manager',
+    lazyPage(() => import('../pages/sites/backups/cluster/manager-backups.js'), 'ManagerBackupsPage'),
+  ),
+  page(
+    '/backups/schedule',
+    lazyPage(() => import('../pages/sites/backups/cluster/schedule.js'), 'BackupSchedulePage'),
+  ),
+  page(
+    '/databases',
+    lazyPage(() => import('../pages/databases/cluster-databases.js'), 'DatabasesPage'),
+  ),
+  page(
+    '/mail',
+    lazyPage(() => import('../pages/mail/cluster-mail.js'), 'MailDomainsPage'),
+  ),
+  page(
+    '/mail/mailboxes',
+    lazyPage(() => import('../pages/mail/cluster-mail.js'), 'MailboxesPage'),
+  ),
+  page(
+    '/mail/queue',
+    lazyPage(() => import('../pages/mail/cluster-mail.js'), 'MailQueuePage'),
+  ),
+  page(
+    '/mail/trace',
+    lazyPage(() => import('../pages/mail/cluster-mail.js'), 'MailTracePage'),
+  ),
+  page(
+    '/mail/service',
+    lazyPage(() => import('../pages/mail/cluster-mail.js'), 'MailServicePage'),
+  ),
+  page(
+    '/dns',
+    lazyPage(() => import('../pages/dns/cluster-dns.js'), 'DnsZonesPage'),
+  ),
+  page(
+    '/dns/name-servers',
+    lazyPage(() => import('../pages/dns/cluster-dns.js'), 'NameServersPage'),
+  ),
+  page(
     '/firewall',
     lazyPage(() => import('../pages/nodes/firewall/firewall.js'), 'FirewallPage'),
   ),

@@ -4,6 +4,7 @@ import { activity } from './en/activity.js';
 import { advice } from './en/advice.js';
 import { changes } from './en/changes.js';
 import { clustering } from './en/clustering.js';
+import { clusterPages } from './en/cluster-pages.js';
 import { cron } from './en/cron.js';
 import { databases } from './en/databases.js';
 import { dashboard } from './en/dashboard.js';
@@ -58,6 +59,7 @@ export const en = {
   ...advice,
   ...changes,
   ...clustering,
+  ...clusterPages,
   ...backups,
   ...firewall,
   ...siteBackups,

@@ -38,7 +38,7 @@ const SHOWN_STATES = {
   unavailable: 'unknown',
 } as const;
 
-const STATE_COLUMN: Column<Database | User> = {
+export const STATE_COLUMN: Column<Database | User> = {
   heading: t.state,
   isProse: true,
   cell: ({ status: { state, reason } }) => (
@@ -49,7 +49,7 @@ const STATE_COLUMN: Column<Database | User> = {
   ),
 };
 
-const SIZE_COLUMN: Column<Database> = {
+export const SIZE_COLUMN: Column<Database> = {
   heading: t.size,
   cell: ({ spec: { quotaMegabytes }, status: { sizeBytes } }) => {
     if (sizeBytes === null) return null;

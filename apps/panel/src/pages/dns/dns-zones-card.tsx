@@ -12,7 +12,7 @@ import { ZoneForm } from './zone-form.js';
 type Zone = Schemas['DnsZoneView'];
 const t = texts.dns;
 
-const COLUMNS: readonly Column<Zone>[] = [
+export const ZONE_COLUMNS: readonly Column<Zone>[] = [
   { heading: t.dnssec, cell: ({ spec }) => (spec.dnssec ? t.on : t.off) },
   STATE_COLUMN,
 ];
@@ -26,7 +26,7 @@ export function DnsZonesCard({ site }: { site: Schemas['SiteView'] }): ReactElem
         kind={kindOf('dns-zone')}
         site={site}
         about={t.about}
-        moreColumns={COLUMNS}
+        moreColumns={ZONE_COLUMNS}
         moreButtons={({ id, spec }) => (
           <Button
             variant="link"

@@ -1,5 +1,5 @@
 import { useMutation } from '@tanstack/react-query';
-import { useState, type ReactElement } from 'react';
+import { useEffect, useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { texts } from '../../texts/index.js';
@@ -21,7 +21,7 @@ const COLUMNS: readonly Column<Message>[] = [
   { heading: t.reason, isProse: true, value: ({ reason }) => reason },
 ];
 
-/** Lists on request the messages that wait for delivery. */
+/** Lists the messages that wait for delivery. */
 export function MailQueue({ serviceId }: { serviceId: string }): ReactElement {
   const params = { path: { id: serviceId } };
   const [queue, setQueue] = useState<Schemas['MailQueueView']>();
@@ -35,13 +35,15 @@ export function MailQueue({ serviceId }: { serviceId: string }): ReactElement {
       ),
     onSuccess: setQueue,
   });
+  const { mutate } = load;
+  useEffect(() => mutate('examine'), [mutate]);
   const button = { scope: 'sites:write', variant: 'secondary' } as const;
   const hasMessages = queue !== undefined && queue.total > 0;
   return (
     <>
       <div className="try-now">
         <ActionButton {...button} isLoading={load.isPending} onClick={() => load.mutate('examine')}>
-          {t.showQueue}
+          {t.refreshQueue}
         </ActionButton>
         {hasMessages && (
           <ActionButton {...button} onClick={() => load.mutate('retry')}>

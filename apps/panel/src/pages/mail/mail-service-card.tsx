@@ -7,12 +7,10 @@ import { texts } from '../../texts/index.js';
 import { StateLabel } from '../../ui/state-label.js';
 import { LoginBlocks } from './login-blocks.js';
 import { MailDelivery } from './mail-delivery.js';
-import { MailQueue } from './mail-queue.js';
-import { MailTrace } from './mail-trace.js';
 
 const t = texts.mail;
 
-/** The settings and the state of the mail service, with its queue and its logs. */
+/** The settings and the state of the mail service, with its DNS records and blocked logins. */
 export function MailServiceCard(): ReactElement {
   return (
     <SingleObjectCard<Schemas['MailServiceView']>
@@ -34,9 +32,7 @@ export function MailServiceCard(): ReactElement {
               <MailDelivery type="mail-service" id={id} records={records} />
             </div>
           </ExpandableSection>
-          <MailQueue serviceId={id} />
           <LoginBlocks serviceId={id} />
-          <MailTrace serviceId={id} />
         </div>
       )}
     />

@@ -19,7 +19,6 @@ import type { Column } from '../../ui/table/columns.js';
 import { healthColumn } from '../../ui/table/common-columns.js';
 import { UsageCard } from '../accounts/usage-card.js';
 import { MoveDialog } from '../storage/moves/move-dialog.js';
-import { SettingsCards } from './settings-cards.js';
 import { RollingApply } from './rolling-apply.js';
 import { type NewSite, NewSiteSecrets } from './new-site.js';
 import { SiteDialog } from './site-dialog.js';
@@ -166,7 +165,6 @@ export function SitesPage(): ReactElement {
           );
         }}
       </Loaded>
-      {!isBare && !isCustomer && !isArchive && sites.data !== undefined && <SettingsCards />}
       {isAdding && (
         <SiteDialog
           site={null}

@@ -1,7 +1,6 @@
 /** English texts for database services, and for the databases of sites. */
 export const databases = {
   databaseServices: {
-    nav: 'Databases',
     title: 'Database services',
     about: 'The MariaDB servers that hold the databases of sites. Add the databases themselves on the page of a site.',
     empty: 'No database service yet',

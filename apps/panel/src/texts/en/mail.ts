@@ -6,7 +6,7 @@ export const mail = {
     summary: (hostName: string, address: string, node: string | null) =>
       `${hostName} at ${address}${node === null ? '' : `, on ${node}`}.`,
     selfSigned: (reason: string) => `Mail clients do not trust its certificate yet. ${reason}`,
-    showQueue: 'Show the queue',
+    refreshQueue: 'Refresh',
     retryAll: 'Retry all now',
     queue: 'Mail queue',
     queued: (total: number) => (total === 0 ? 'The queue is empty.' : `Messages in the queue: ${total}`),

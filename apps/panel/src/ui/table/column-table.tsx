@@ -23,7 +23,7 @@ export interface RowsWanted {
 export interface PartialRows {
   /** Null if all rows are loaded. */
   readonly readMore: (() => void) | null;
-  readonly onWanted: (wanted: RowsWanted) => void;
+  readonly onWanted?: (wanted: RowsWanted) => void;
 }
 
 interface ColumnTableProps<Row> extends TableSource<Row> {

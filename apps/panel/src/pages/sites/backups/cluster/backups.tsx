@@ -2,14 +2,13 @@ import { Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { useMutation, useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
-import { kindOf } from '#libs/kinds';
 import { backupDestinationQuery } from '../../../../api/backups.js';
 import { answerOf, api } from '../../../../api/client.js';
 import { POLL_MS } from '../../../../api/pace.js';
 import { useTrackOperation } from '../../../../changes/changes.js';
-import { SingleObjectCard } from '../../../../kinds/single-object-card.js';
 import { texts } from '../../../../texts/index.js';
 import { ActionButton } from '../../../../ui/action-button.js';
+import { MissingPackages } from '../../../../ui/missing-packages.js';
 import { Loaded, Page } from '../../../../ui/page.js';
 import { ProblemCard } from '../../../../ui/problem-card.js';
 import type { ShownState } from '../../../../ui/shown-state.js';
@@ -36,6 +35,7 @@ const LOOKS: Readonly<Record<Row['state'], ShownState>> = {
 const COLUMNS: readonly Column<Row>[] = [
   { heading: t.coverage.subject, cell: ({ kind, name }) => t.coverage.subjects[kind](name) },
   { heading: t.coverage.node, cell: ({ nodeName }) => nodeName },
+  { heading: t.destination, isProse: true, cell: ({ place }) => place },
   {
     heading: t.coverage.state,
     cell: ({ state }) => <StateLabel state={LOOKS[state]} text={t.coverage.states[state]} />,
@@ -44,7 +44,7 @@ const COLUMNS: readonly Column<Row>[] = [
   { heading: t.coverage.detail, isProse: true, cell: ({ detail }) => detail },
 ];
 
-/** The Hosting → Backups page. */
+/** The Backups → Destination page. */
 export function BackupsPage(): ReactElement {
   const query = useQuery({ ...backupDestinationQuery, refetchInterval: POLL_MS });
   const trackOperation = useTrackOperation();
@@ -59,6 +59,7 @@ export function BackupsPage(): ReactElement {
   );
   return (
     <Page title={t.title} about={t.about} actions={query.data?.isEnabled === true ? runButton : undefined}>
+      <MissingPackages />
       <Loaded query={query}>
         {(destination) => (
           <>
@@ -79,12 +80,6 @@ export function BackupsPage(): ReactElement {
           </>
         )}
       </Loaded>
-      <SingleObjectCard<Schemas['BackupScheduleView']>
-        kind={kindOf('backup-schedule')}
-        title={t.schedule.title}
-        none={t.schedule.none}
-        describe={({ spec }) => t.schedule.summary(spec.time, spec.keptDays, spec.keptWeeks, spec.keptMonths)}
-      />
     </Page>
   );
 }
