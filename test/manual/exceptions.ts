@@ -150,7 +150,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'scenarios/storage/storage-external.ts',
   },
   {
-    pattern: /^mailboxes\.md: directorate sites mailboxes fetch /,
+    pattern: /^mailboxes\.md: directorate mail mailboxes fetch /,
     count: 2,
     needs: 'another IMAP server',
     runBy: 'scenarios/mail/mail-clients.ts',

@@ -5,6 +5,7 @@ import { inCliWords } from './cli-words.js';
 import type { Session } from './session.js';
 import { UsageError } from './exit-codes.js';
 import { wholeNumber } from './options.js';
+import { safeText } from './output/table.js';
 
 /** The response to every request that changes something. */
 export interface ChangeAnswer {
@@ -103,14 +104,25 @@ export async function reportChange(
     return null;
   }
   const operation = isAwaited(options)
-    ? await session.follow(answer.operation, secondsOf(options.wait ?? true), { isReached })
+    ? await session.follow(answer.operation, secondsOf(options.wait ?? true), { isReached, isBrief: printer.isBrief })
     : answer.operation;
   const { id, title, state } = operation;
   const { revision = null } = answer;
-  printer.object({ ...answer, operation }, { operation: id, title, state, ...(revision === null ? {} : { revision }) });
+  const result = { ...answer, operation };
+  if (printer.isBrief) printer.summary(result, describeOutcome(operation, revision));
+  else printer.object(result, { operation: id, title, state, ...(revision === null ? {} : { revision }) });
   if (answer.changed === false && answer.plan === null) printer.note('No change was needed.');
   if (answer.hint !== undefined) printer.note(`→ ${inCliWords(answer.hint)}`);
   return operation;
+}
+
+/** The id is needed only to follow an operation that has not succeeded yet. */
+export function describeOutcome({ id, title, state }: Schemas['OperationView'], revision: number | null): string {
+  const references = [
+    ...(revision === null ? [] : [`revision ${revision}`]),
+    ...(state === 'succeeded' ? [] : [`operation ${id}`]),
+  ];
+  return safeText(`${title}: ${state}${references.length === 0 ? '' : ` (${references.join(', ')})`}.`);
 }
 
 /** Like `reportChange`, but also prints the hint in a dry run, because the hint describes the expected effect. */
@@ -131,6 +143,12 @@ export function reportStoredChange(session: Session, answer: unknown, options: C
   if (done === undefined) session.printer.object(answer);
   if (options.dryRun === true) session.printer.note('Nothing was changed.');
   else if (done !== undefined) session.printer.note(done);
+}
+
+/** Like `reportStoredChange`, for a response that has nothing new for the user, such as a secret. */
+export function reportSaved(session: Session, answer: unknown, options: ChangeOptions, what: string): void {
+  if (session.printer.isBrief && options.dryRun !== true) session.printer.summary(answer, safeText(`Saved ${what}.`));
+  else reportStoredChange(session, answer, options);
 }
 
 /** Returns the timeout of `--wait` in seconds. */

@@ -31,8 +31,11 @@ import { addOperations } from './commands/changes/operations.js';
 import { addPolicies } from './commands/load-balancing/policies.js';
 import { addRealServers } from './commands/load-balancing/real-servers.js';
 import { addRolling } from './commands/redundancy/rolling.js';
-import { addDatabaseServices } from './commands/databases/database-services.js';
-import { addClusterBackups } from './commands/sites/backups/cluster-backups.js';
+import { addDatabases } from './commands/databases/databases.js';
+import { addDns } from './commands/dns/dns.js';
+import { addFormerPlaces } from './commands/former-places.js';
+import { addMail } from './commands/mail/mail.js';
+import { addBackups } from './commands/sites/backups/cluster-backups.js';
 import { addSites } from './commands/sites/sites.js';
 import { addSms } from './commands/sms/sms.js';
 import { addRedundancyGroups } from './commands/redundancy/groups.js';
@@ -78,7 +81,11 @@ export function buildCli(world: CliWorld): Command {
   const program = new Command('directorate')
     .description('Manages a Directorate cluster through its public API.')
     .version(VERSION)
-    .addOption(new Option('-o, --output <format>', 'output format').choices(FORMATS).default('table'))
+    .addOption(
+      new Option('-o, --output <format>', 'output format; wide shows every field and step')
+        .choices(FORMATS)
+        .default('table'),
+    )
     .option('--url <url>', 'manager URL: https://HOST:7443, http://127.0.0.1:8080 or unix:/path')
     .option('--token <secret>', 'bearer token (prefer DIRECTORATE_TOKEN, which does not appear in the process list)')
     .option('--ca-file <file>', 'CA certificate of the cluster')
@@ -128,15 +135,17 @@ export function buildCli(world: CliWorld): Command {
   addManagerPair(program, sessionOf);
 
   program.commandsGroup('Web hosting:');
-  addSites(program, sessionOf, world.prompt);
+  const sites = addSites(program, sessionOf, world.prompt);
+  addDatabases(program, sessionOf, world.prompt);
+  addMail(program, sessionOf, world.prompt);
+  addDns(program, sessionOf, world.prompt);
+  addBackups(program, sessionOf, world.prompt);
   addAccounts(program, sessionOf, world.prompt);
   addPlans(program, sessionOf, world.prompt);
-  addClusterBackups(program, sessionOf, world.prompt);
   addStores(program, sessionOf);
   addCertificateAuthorities(program, sessionOf, world.prompt);
   addServiceDomains(program, sessionOf, world.prompt);
   addTrustedProxies(program, sessionOf, world.prompt);
-  addDatabaseServices(program, sessionOf, world.prompt);
 
   program.commandsGroup('SMS:');
   addSms(program, sessionOf, world.prompt);
@@ -162,6 +171,7 @@ export function buildCli(world: CliWorld): Command {
   addHelpers(program, world.streams);
   program.helpCommand(true);
 
+  addFormerPlaces(program, sites, sessionOf, world.prompt);
   addVerbAliases(program);
   addFormerNames(program);
   return program;

@@ -6,8 +6,14 @@ type Operation = Schemas['OperationView'];
 
 const POLL_MS = 300;
 const ENDED = new Set(['succeeded', 'failed', 'cancelled']);
+/** What the manager logs about every command to a node. Other lines may hold a result, such as the name of a copy. */
+const ROUTINE_LINE =
+  /^Sending the change to \d+ nodes?\.$|^\S+: (?:30 % the document is stored$|\S+ succeeded\. Done in )/;
+const ROUTINE_DETAIL = /^Done in [\d.]+ s/;
 
 export interface Follower {
+  /** Leaves out the progress that every change has. */
+  readonly isBrief?: boolean;
   readonly operation: (id: string) => Promise<Operation>;
   readonly sleep: (ms: number) => Promise<void>;
   /** Called for each step that starts or ends, and for each new log line. */
@@ -29,7 +35,7 @@ export async function followOperation(first: Operation, seconds: number, followe
   const startMs = performance.now();
   let operation = first;
   for (let sleptMs = 0; ; sleptMs += POLL_MS) {
-    progressOf(operation).forEach(noteOnce);
+    progressOf(follower.isBrief === true ? omitRoutine(operation) : operation).forEach(noteOnce);
     if (ENDED.has(operation.state)) break;
     const isOverdue = Math.max(sleptMs, performance.now() - startMs) >= seconds * 1000;
     try {
@@ -50,6 +56,17 @@ export async function followOperation(first: Operation, seconds: number, followe
   if (operation.state === 'succeeded') return operation;
   const why = operation.error?.message ?? operation.state;
   throw new OperationFailed(`${operation.title}: ${why}`, operation.error?.hint ?? undefined);
+}
+
+/** A change of the configuration shows only the steps that are held up. A longer job also shows what it does. */
+function omitRoutine(operation: Operation): Operation {
+  const isConfigurationChange = operation.steps[0]?.name === 'store';
+  const steps = operation.steps.filter(({ name, state, detail }) =>
+    isConfigurationChange
+      ? state === 'pending' || state === 'failed' || (state === 'skipped' && name !== 'apply')
+      : state !== 'succeeded' || (detail !== null && !ROUTINE_DETAIL.test(detail)),
+  );
+  return { ...operation, steps, log: operation.log.filter(({ line }) => !ROUTINE_LINE.test(line)) };
 }
 
 /**

@@ -56,3 +56,17 @@ it('validates the value of a former flag', () => {
 it('names the current flag in hints from the manager', () => {
   expect(inCliWords('Use insistOnAddresses=true.')).toBe('Use --ignore-address-conflicts.');
 });
+
+it.each([
+  ['database-services', 'databases services', 'add main --node db-1'],
+  ['sites databases', 'databases', 'dump shop shop_wp --wait'],
+  ['sites dns-zones', 'dns', 'add-record shop shop.example www A 192.0.2.1'],
+  ['sites backups', 'backups', 'restore shop 2026-12-20 --no-files'],
+  ['sites mail-services', 'mail', 'trace info@shop.example'],
+  ['sites mailboxes', 'mail mailboxes', 'create shop info@shop.example --quota-megabytes 5'],
+])('%s still works like %s, but is not in the help', async (former, current, rest) => {
+  const { args, options } = parseCommandLine(`${current} ${rest}`.split(' '));
+  expect(parseCommandLine(`${former} ${rest}`.split(' '))).toMatchObject({ args, options });
+  const words = former.split(' ');
+  expect(await printHelp(words.slice(0, -1))).not.toContain(`\n  ${words.at(-1)}`);
+});

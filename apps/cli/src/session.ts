@@ -25,6 +25,8 @@ interface FollowOptions {
   readonly isReached?: (() => Promise<boolean>) | undefined;
   /** Suppresses progress, for callers that print the steps in another form. */
   readonly isQuiet?: boolean;
+  /** Leaves out the progress that every change has. */
+  readonly isBrief?: boolean;
 }
 
 /** The API client, printer and configuration of the running command. Created after the command line is parsed. */
@@ -86,10 +88,15 @@ export class Session {
   }
 
   /** Prints an operation's progress until it ends or `isReached` returns true. Throws on failure or timeout. */
-  follow(operation: Operation, seconds: number, { isReached, isQuiet }: FollowOptions = {}): Promise<Operation> {
+  follow(
+    operation: Operation,
+    seconds: number,
+    { isReached, isQuiet, isBrief = false }: FollowOptions = {},
+  ): Promise<Operation> {
     return followOperation(operation, seconds, {
       ...(isReached === undefined ? {} : { isReached }),
       operation: (id) => this.operation(id),
+      isBrief,
       sleep: this.sleep,
       note: (text) => (isQuiet === true ? undefined : this.printer.note(text)),
     });

@@ -425,12 +425,12 @@ describe('the command line', () => {
   it('takes an account from its order to its removal', async () => {
     await cli('plans add small --disk-megabytes 2000 --sites 2 --mailboxes 5');
     await cli('plans update small --mailboxes unlimited');
-    expect(await cli('plans list --search small')).toMatch(/small +2000 +2 +unlimited +unlimited +unlimited/);
+    expect(await cli('plans list --search small')).toMatch(/small +2G +2 +unlimited +unlimited +unlimited/);
     await cli('accounts order ada ada.example --plan small --email ada@ada.example --password');
     expect(await cli('accounts order ada ada.example --wait 1', 8)).toContain('ada.example is not served yet');
     await cli('sites add blog.ada.example --account ada --with-database');
     expect(await cli('sites add shop.ada.example --account ada', 5)).toContain('allows 2 sites');
-    expect(await cli('accounts usage ada')).toMatch(/ada +1750\/2000 +0\/2000 +0 +2\/2 +2 +1 /);
+    expect(await cli('accounts usage ada')).toMatch(/ada +1\.7G\/2G +0\/2G +0 +2\/2 +2 +1 /);
     await cli('accounts save-login ada bob --no-password');
     await cli('accounts remove-login ada ada');
     await cli('accounts suspend ada --reason unpaid');

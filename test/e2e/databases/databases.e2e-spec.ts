@@ -172,8 +172,8 @@ afterAll(async () => {
 describe('a database', () => {
   it('needs a service, which every app server then reaches as localhost', async () => {
     expect(problemOf(await addDatabase('shop', 'shop_wp')).detail).toBe('The cluster has no database service yet.');
-    expect(await cli('database-services add main --node node-1 --dry-run')).toContain('run MariaDB for');
-    await cli('database-services add main --node node-1');
+    expect(await cli('databases services add main --node node-1 --dry-run')).toContain('run MariaDB for');
+    await cli('databases services add main --node node-1');
     await expect
       .poll(() => two.document?.sections?.databaseSockets, PATIENT)
       .toMatchObject([{ host: '10.77.0.11', port: 7406 }]);
@@ -232,7 +232,7 @@ describe('a database', () => {
       await customer.post(`${path}/dump`, {}),
     ];
     expect(refusals.map(({ status }) => status)).toEqual([403, 403, 403, 403]);
-    await cli('sites databases update shop shop_wp --quota-megabytes 1');
+    await cli('databases update shop shop_wp --quota-megabytes 1');
   });
 
   it('shows its size, and raises an alarm while it is over its quota', async () => {
@@ -275,7 +275,7 @@ describe('a database', () => {
 
   it('names a missing package in its status and in an alarm', async () => {
     const failed = { state: 'failed', detail: 'apt install mariadb-server' } as const;
-    await whileReporting(failed, () => cli('database-services list')).toMatch(
+    await whileReporting(failed, () => cli('databases services list')).toMatch(
       /down.*node-1: apt install mariadb-server/,
     );
     await whileReporting(failed, readAlarms).toContain('No node serves the database service main. node-1: apt install');
@@ -304,9 +304,9 @@ describe('a database', () => {
 
   it('is dumped and imported on the node that serves it', async () => {
     await one.report();
-    expect(await cli('sites databases dump shop shop_wp --wait')).toContain('/srv/imports/shop_wp.sql.gz');
+    expect(await cli('databases dump shop shop_wp --wait')).toContain('/srv/imports/shop_wp.sql.gz');
     await one.report();
-    expect(await cli('sites databases import shop shop_wp old.sql --wait')).toContain('DEFINER clauses were removed');
+    expect(await cli('databases import shop shop_wp old.sql --wait')).toContain('DEFINER clauses were removed');
     const path = `/databases/${(await listDatabases('shop'))[0]?.id}/import`;
     expect((await admin.post(path, { file: '../old.sql' })).text).toContain('without a path');
   });
@@ -314,13 +314,13 @@ describe('a database', () => {
   it("is dumped and imported in the site's directory by the holder of a grant", async () => {
     const reporting = setInterval(() => void one.report(), 1000);
     onTestFinished(() => clearInterval(reporting));
-    await whileReporting({}, () => cli('database-services list')).toMatch(/\bup\b/);
+    await whileReporting({}, () => cli('databases services list')).toMatch(/\bup\b/);
     const path = `/databases/${(await listDatabases('shop'))[0]?.id}/site-dumps/import`;
     const order = { user: 'anna', password: PASSWORD, file: 'old.sql' };
     const imported = await customer.post(path, order, { prefer: 'wait=30' });
     expect(imported.body).toMatchObject({ operation: { state: 'succeeded' } });
     expect(siteDumpOrders.at(-1)).toMatchObject({ ...order, site: 'shop', database: 'shop_wp' });
-    expect(await cli('sites databases dump shop shop_wp --database-user anna --wait')).toContain('/shop/dumps/');
+    expect(await cli('databases dump shop shop_wp --database-user anna --wait')).toContain('/shop/dumps/');
     expect((await customer.post(path, { ...order, user: 'bert' })).text).toContain('not a database user of this site');
     expect((await customer.post(path, { ...order, file: '../old.sql' })).text).toContain('without a path');
     await manager.query(`UPDATE access_grant SET resource_id = '${siteIds.blog}'`);
@@ -338,7 +338,7 @@ describe('a database', () => {
     ['import shop shop_wp old.sql --database-user anna', true],
   ])("restarts its site's PHP after %s: %s", async (line, isRestarted) => {
     await one.report();
-    expect(await restartsPhp(manager, 'shop', () => cli(`sites databases ${line} --wait`))).toBe(isRestarted);
+    expect(await restartsPhp(manager, 'shop', () => cli(`databases ${line} --wait`))).toBe(isRestarted);
   });
 
   it("has the database's node guard a customer's import, unless an agent is too old for that", async () => {
@@ -373,7 +373,7 @@ describe('a database', () => {
         clearInterval(reporting);
       }),
     );
-    await whileReporting({}, () => cli('database-services list')).toMatch(/\bup\b/);
+    await whileReporting({}, () => cli('databases services list')).toMatch(/\bup\b/);
     const id = (await listDatabases('shop'))[0]?.id;
     const begin = (path: string) =>
       admin.post(`/databases/${id}/${path}`, {
@@ -428,12 +428,12 @@ describe('a database', () => {
     await expect.poll(names, PATIENT).toEqual(['shop_wp']);
     expect(serverOn(one)?.purgedIds).toEqual([]);
     expect(problemOf(await addDatabase('shop', 'notes')).code).toBe('name-taken');
-    await cli('sites databases add blog notes');
+    await cli('databases add blog notes');
     await expect.poll(() => serverOn(one)?.databases[1]?.id, PATIENT).toBe(dataId);
 
-    await cli('sites databases remove blog notes');
-    expect(await cli('sites databases removed')).toMatch(/blog +notes/);
-    await cli('sites databases purge notes --confirm notes');
+    await cli('databases remove blog notes');
+    expect(await cli('databases removed')).toMatch(/blog +notes/);
+    await cli('databases purge notes --confirm notes');
     await expect.poll(() => serverOn(one)?.purgedIds, PATIENT).toEqual([dataId]);
     expect((await addDatabase('shop', 'notes')).status).toBe(202);
   });
@@ -444,8 +444,8 @@ describe('a database', () => {
     await accepted(addDatabase('blog', 'db_forum'));
     expect(await cli(add, 5)).toContain('db_forum');
     expect((await admin.get('/sites')).text).not.toContain('forum.example');
-    await cli('sites databases remove blog db_forum');
-    await cli('sites databases purge db_forum --confirm db_forum');
+    await cli('databases remove blog db_forum');
+    await cli('databases purge db_forum --confirm db_forum');
 
     const printed = await cli(add);
     const [, password = ''] = /database db_forum, user db_forum, password (\S+)/.exec(printed) ?? [];
@@ -466,7 +466,7 @@ describe('a database', () => {
   it('is imported from cPanel with its user and cron jobs, also repeatedly and into two sites', async () => {
     const reporting = setInterval(() => void one.report(), 1000);
     onTestFinished(() => clearInterval(reporting));
-    await whileReporting({}, () => cli('database-services list')).toMatch(/\bup\b/);
+    await whileReporting({}, () => cli('databases services list')).toMatch(/\bup\b/);
     const importInto = (path: string, database: string) =>
       admin.post(
         `${path}/import/cpanel`,
@@ -560,7 +560,7 @@ describe('a database service', () => {
         databaseSockets: [{ host: '10.77.0.60' }],
         writerRoles: { roles: [{ id: serverOn(one)?.id, name: 'database-main', kind: 'database' }] },
       });
-    const readService = () => cli('database-services list');
+    const readService = () => cli('databases services list');
     await whileReporting({}, readService).toContain('No standby is current.');
     await whileReporting({ isProtected: true }, readService).toMatch(/main +up/);
     expect((await admin.post(`/revisions/${revision}/undo`, {})).text).toContain('cannot go back');
@@ -581,8 +581,8 @@ describe('a database service', () => {
         two.report({ state: 'standby', standby: { ...progress, lagSeconds: 95, busyWith: 'stats_hits' } }).then(read),
       );
     const readMetrics = async () => renderFamilies(await manager.app.get(DatabaseFamilies, { strict: false }).read());
-    await whileBehind(() => cli('database-services list')).toMatch(/main +degraded.* 95 s /);
-    await whileBehind(() => cli('database-services show main')).toContain('0-7-20');
+    await whileBehind(() => cli('databases services list')).toMatch(/main +degraded.* 95 s /);
+    await whileBehind(() => cli('databases services show main')).toContain('0-7-20');
     await whileBehind(readAlarms).toContain('The database stats_hits of the site stats holds it up.');
     await whileBehind(readMetrics).toContain('standby_lag_seconds{database_service="main"} 95');
     await whileBehind(readMetrics).toContain('delays_standby{site="stats",database="stats_hits"} 1');
@@ -603,7 +603,7 @@ describe('a database service', () => {
     expect((await addDatabase('blog', 'second', { service: 'main' })).text).toContain(
       "the service that has the site's data",
     );
-    await cli('sites databases remove blog first');
+    await cli('databases remove blog first');
     expect((await admin.call('delete', `/database-services/${object.id}`, ANY)).text).toContain(
       'has the data of removed databases',
     );

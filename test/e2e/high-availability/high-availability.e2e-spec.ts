@@ -73,7 +73,7 @@ describe('two servers', { timeout: 600_000 }, () => {
     expect([...first.installed]).toEqual(['sites', 'uploads', 'store', 'database']);
     expect(await list('/stores')).toMatchObject([{ spec: { sizeBytes: 10 * 2 ** 30 } }]);
     await cli('sites add shop.example --user shop --wait');
-    await cli('sites databases add shop shop');
+    await cli('databases add shop shop');
     await cli('nodes update server-1 --roles director,storage,app-server,sms');
     await cli('services add sms-api 10.77.0.80 --template sms-http');
     await cli('servers add sms-api --node server-1');

@@ -126,10 +126,10 @@ beforeAll(async () => {
     `addresses add ${OLD} --node server-1`,
     `sites add shop.example --user shop --address ${OLD} --wait`,
     `sites add blog.example --user blog --address ${OLD} --wait`,
-    'sites databases add shop shop',
-    `sites dns-services add main --addresses ${OLD} --name-servers ns.blog.example --contact admin@blog.example`,
-    'sites dns-zones add blog blog.example',
-    'sites mail-services add main --host-name mail.hosting.example --store main',
+    'databases add shop shop',
+    `dns services add main --addresses ${OLD} --name-servers ns.blog.example --contact admin@blog.example`,
+    'dns add blog blog.example',
+    'mail services add main --host-name mail.hosting.example --store main',
     `services add chat tcp/${OTHER}:5222`,
   ])
     await cli(line);

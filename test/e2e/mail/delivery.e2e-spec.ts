@@ -89,15 +89,15 @@ afterAll(async () => {
 
 describe('the delivery check', () => {
   it('fails until the DNS has the listed records', async () => {
-    const report = await cli('sites mail-domains check shop shop.example', 6);
+    const report = await cli('mail domains check shop shop.example', 6);
     for (const topic of ['mx', 'spf', 'dkim', 'helo', 'reverse-dns'])
       expect(report).toMatch(new RegExp(` ${topic} +problem`));
-    expect(await cli('sites mail-services records')).toMatch(/^mail\.hosting\.example +A +203\.0\.113\.25$/m);
+    expect(await cli('mail services records')).toMatch(/^mail\.hosting\.example +A +203\.0\.113\.25$/m);
     await publish();
-    const passed = await cli('sites mail-domains check shop shop.example');
+    const passed = await cli('mail domains check shop shop.example');
     expect(passed.match(/\S+(?= +warning)/g)).toEqual(['certificate', 'certificate', 'postmaster']);
     expect(passed).toMatch(/^mail\.shop\.example +certificate/m);
-    expect(await cli('sites mail-services check')).not.toContain('shop.example');
+    expect(await cli('mail services check')).not.toContain('shop.example');
   });
 
   it('is open to a customer for their own domain only', async () => {
@@ -108,11 +108,11 @@ describe('the delivery check', () => {
   });
 
   it('knows whether the postmaster can be reached', async () => {
-    expect(await cli(`sites mail-services update main --contact admin@${HOST_NAME}`, 1)).toContain('no mailboxes');
-    await cli('sites mail-services update main --contact admin@shop.example');
-    expect(await cli('sites mail-services check')).toMatch(/postmaster +warning .*has no mailbox/);
-    await cli('sites mailboxes add shop admin@shop.example');
-    expect(await cli('sites mail-services check')).toMatch(/postmaster +ok/);
+    expect(await cli(`mail services update main --contact admin@${HOST_NAME}`, 1)).toContain('no mailboxes');
+    await cli('mail services update main --contact admin@shop.example');
+    expect(await cli('mail services check')).toMatch(/postmaster +warning .*has no mailbox/);
+    await cli('mail mailboxes add shop admin@shop.example');
+    expect(await cli('mail services check')).toMatch(/postmaster +ok/);
     await expect
       .poll(readSection, PATIENT)
       .toMatchObject({ contact: 'admin@shop.example', publicAddress: '203.0.113.25' });
@@ -124,15 +124,15 @@ describe('a DKIM key', () => {
   const readDomain = () => readSection()?.domains[0];
 
   it('is replaced only once the DNS has the new one, and an undo brings the former one back', async () => {
-    const rotate = 'sites mail-domains rotate-key shop shop.example';
+    const rotate = 'mail domains rotate-key shop shop.example';
     const formerPem = readDomain()?.dkimKeyPem;
     expect(await cli(`${rotate} --finish`, 5)).toContain('No rollover');
     await cli(rotate);
     await expect.poll(() => readDomain()?.nextDkimKey?.keyPem, PATIENT).toEqual(PRIVATE_KEY);
     const { selector = '', keyPem } = readDomain()?.nextDkimKey ?? {};
     expect(await cli(rotate)).toContain('No change was needed');
-    await cli('sites mail-domains update shop shop.example --sign-only');
-    await cli('sites mail-domains update shop shop.example --accept-mail');
+    await cli('mail domains update shop shop.example --sign-only');
+    await cli('mail domains update shop shop.example --accept-mail');
     const file = join(cluster.stores.dir, 'export.yaml');
     await writeFile(file, await cli('export'));
     expect(await cli(`apply -f ${file}`)).toContain('nothing was changed');
@@ -144,14 +144,14 @@ describe('a DKIM key', () => {
     const finished = await cluster.admin.post(`${paths.shop}/dkim-rollover`, { step: 'finish' });
     await expect.poll(readDomain, PATIENT).toMatchObject({ dkimSelector: selector, dkimKeyPem: keyPem });
     expect(readDomain()?.nextDkimKey).toBeUndefined();
-    expect(await cli('sites mail-domains records shop shop.example')).not.toContain('directorate._domainkey');
+    expect(await cli('mail domains records shop shop.example')).not.toContain('directorate._domainkey');
 
     await cli(`revisions undo ${(finished.body as { revision: number }).revision}`);
     await expect.poll(readDomain, PATIENT).toMatchObject({ dkimKeyPem: formerPem, nextDkimKey: { selector } });
   });
 
   it('of the host name is replaced in the same way, and is stored encrypted', async () => {
-    await cli('sites mail-services rotate-key');
+    await cli('mail services rotate-key');
     await expect
       .poll(() => readSection()?.dkimKeys, PATIENT)
       .toMatchObject([{ keyPem: PRIVATE_KEY }, { keyPem: PRIVATE_KEY }]);
@@ -159,9 +159,9 @@ describe('a DKIM key', () => {
     const tables = ['mail_host_keys', 'site_object', 'machine_state', 'shared_object', 'audit_entry'];
     const sql = tables.map((table) => `SELECT to_jsonb(t) FROM ${table} t`).join(' UNION ALL ');
     expect(JSON.stringify(await cluster.manager.query(sql))).not.toContain('PRIVATE KEY');
-    await cli('sites mail-services rotate-key --finish', 5);
+    await cli('mail services rotate-key --finish', 5);
     await publish();
-    await cli('sites mail-services rotate-key --finish');
+    await cli('mail services rotate-key --finish');
     await expect.poll(() => readSection()?.dkimKeys, PATIENT).toEqual([next]);
   });
 

@@ -79,7 +79,7 @@ afterAll(async () => {
 
 describe('the mail service', () => {
   it('must exist before a mail domain, and needs a node with the role mail', async () => {
-    expect(await cli('sites mail-domains add shop shop.example', 5)).toContain('The cluster has no mail service.');
+    expect(await cli('mail domains add shop shop.example', 5)).toContain('The cluster has no mail service.');
     expect(faultOf(await admin.post('/mail-services', { name: 'main', spec: SERVICE }))).toContain(
       'No node has the roles',
     );
@@ -138,11 +138,11 @@ describe('the mail service', () => {
   });
 
   it('shows its queue and its logs to operators only, and stores neither', async () => {
-    expect(await cli('sites mail-services queue')).toMatch(/4Zq8Xk2Jt9z1xyQ .*secret@example\.org +Connection refused/);
-    expect(await cli('sites mail-services trace secret@')).toMatch(
+    expect(await cli('mail queue')).toMatch(/4Zq8Xk2Jt9z1xyQ .*secret@example\.org +Connection refused/);
+    expect(await cli('mail trace secret@')).toMatch(
       /node-1 smtp: .*\n.*node-2 smtp: |node-2 smtp: .*\n.*node-1 smtp: /,
     );
-    await cli(`sites mail-services discard ${QUEUED.queueId}`);
+    await cli(`mail discard ${QUEUED.queueId}`);
     expect(one.commands).toContainEqual({
       type: 'mail.change-queue',
       payload: { action: 'delete', queueId: QUEUED.queueId },
@@ -184,22 +184,20 @@ describe('a mail domain', () => {
     const setDomains = (id: string, ...domains: string[]) => admin.patch(`/sites/${id}`, { spec: { domains } });
     const refusal = 'The mail domain eu.corp.example would be below corp.example';
     await accepted(setDomains(ids.shop, 'shop.example', 'eu.corp.example'));
-    await cli('sites mail-domains add shop eu.corp.example');
+    await cli('mail domains add shop eu.corp.example');
     expect((await admin.post('/sites', { spec: { domains: ['corp.example'] } })).text).toContain(refusal);
     expect((await setDomains(ids.blog, 'blog.example', 'corp.example')).text).toContain(refusal);
     await accepted(setDomains(ids.shop, 'shop.example'));
     await accepted(setDomains(ids.blog, 'blog.example', 'corp.example'));
     expect((await setDomains(ids.shop, 'shop.example', 'eu.corp.example')).text).toContain(refusal);
-    await cli('sites mail-domains remove shop eu.corp.example');
+    await cli('mail domains remove shop eu.corp.example');
   });
 
   it("adds its records to the site's zone, where the owner's MX and SPF records win", async () => {
-    await cli(
-      'sites dns-services add main --addresses 192.0.2.80 --name-servers ns.example.net --contact dns@example.net',
-    );
+    await cli('dns services add main --addresses 192.0.2.80 --name-servers ns.example.net --contact dns@example.net');
     const zone = { site: 'shop', name: 'shop.example', spec: { zoneFile: '@ TXT "site-verification=abc"' } };
     const zoneId = (await accepted(admin.post('/dns-zones', zone))).object.id;
-    const derived = await cli('sites dns export shop shop.example');
+    const derived = await cli('dns export shop shop.example');
     for (const record of [
       /MX\s+10 mail\.hosting\.example\./,
       /"v=spf1 a:mail/,
@@ -211,9 +209,9 @@ describe('a mail domain', () => {
     await accepted(
       admin.patch(`/dns-zones/${zoneId}`, { spec: { zoneFile: '@ MX 5 mx.example.net.\n@ TXT "V=SPF1 -all"' } }),
     );
-    expect(await cli('sites dns export shop shop.example')).not.toMatch(/10 mail\.hosting|a:mail/);
-    expect(await cli('sites mail-domains list shop')).toMatch(/degraded +The zone's own MX record leads elsewhere/);
-    await cli('sites dns remove-record shop shop.example @ MX');
+    expect(await cli('dns export shop shop.example')).not.toMatch(/10 mail\.hosting|a:mail/);
+    expect(await cli('mail domains list shop')).toMatch(/degraded +The zone's own MX record leads elsewhere/);
+    await cli('dns remove-record shop shop.example @ MX');
     expect(await readStatus(`/mail-domains/${ids.domain}`)).toMatchObject({ state: 'up' });
   });
 });
@@ -271,10 +269,10 @@ describe('a mailbox', () => {
 
 describe('the mail of a site', () => {
   it('has forwarders, whose state says if they lead nowhere', async () => {
-    await cli('sites mail-forwarders add shop *@shop.example --destinations gone@shop.example');
-    expect(await cli('sites mail-forwarders list shop')).toContain('None of its destinations exists.');
-    await cli('sites mail-forwarders update shop *@shop.example --destinations ada@shop.example');
-    expect(await cli('sites mail-forwarders list shop')).toMatch(/ada@shop\.example +up/);
+    await cli('mail forwarders add shop *@shop.example --destinations gone@shop.example');
+    expect(await cli('mail forwarders list shop')).toContain('None of its destinations exists.');
+    await cli('mail forwarders update shop *@shop.example --destinations ada@shop.example');
+    expect(await cli('mail forwarders list shop')).toMatch(/ada@shop\.example +up/);
   });
 
   it('is unchanged by applying its export', async () => {
@@ -298,7 +296,7 @@ describe('the mail of a site', () => {
 
   it('is imported from a cPanel backup, also a second time', async () => {
     expect((await customer.post(`/sites/${ids.shop}/import/mail`, { source: 'cpmove-blog.tar.gz' })).status).toBe(403);
-    expect(await cli('sites mailboxes import blog cpmove-blog.tar.gz')).toContain(
+    expect(await cli('mail mailboxes import blog cpmove-blog.tar.gz')).toContain(
       'filters of blog.example were skipped',
     );
     expect(mailOn(one)?.domains[1]).toMatchObject({
@@ -310,7 +308,7 @@ describe('the mail of a site', () => {
       type: 'mail.import-cpanel',
       payload: { addresses: ['old@blog.example', 'locked@blog.example'] },
     });
-    expect(await cli('sites mailboxes import blog cpmove-blog.tar.gz')).toContain('exists already');
+    expect(await cli('mail mailboxes import blog cpmove-blog.tar.gz')).toContain('exists already');
   });
 
   it('leaves the nodes when the site is deleted', async () => {

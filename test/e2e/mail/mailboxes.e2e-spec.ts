@@ -56,7 +56,7 @@ beforeAll(async () => {
   await admin.put(`/users/${(user.body as { id: string }).id}/grants`, { items });
   owner = await cluster.manager.firstLogIn('owner', ONE_TIME, 'a password of their own');
   await cli('login');
-  await cli('sites mail-domains add shop shop.example --blocked-addresses left@shop.example --wait');
+  await cli('mail domains add shop shop.example --blocked-addresses left@shop.example --wait');
 });
 afterAll(async () => {
   for (const one of nodes) await one.leave();
@@ -70,9 +70,9 @@ describe('a mail node with an agent of release 0.3', () => {
     await expect.poll(() => served('moved'), PATIENT).toBeDefined();
     expect(served("o'brien")).toBeUndefined();
     await expect
-      .poll(() => cli('sites mailboxes list shop'), PATIENT)
+      .poll(() => cli('mail mailboxes list shop'), PATIENT)
       .toMatch(/ moved@.* degraded .*layout dots[^]* o'brien@.* down .*Update the agent on node-1/m);
-    expect(await cli('sites mail-services blocks', 5)).toContain('The agent on node-1 is too old');
+    expect(await cli('mail blocks', 5)).toContain('The agent on node-1 is too old');
   });
 
   it('gets them after its update', async () => {
@@ -99,7 +99,7 @@ describe('a mailbox', () => {
     await expect
       .poll(readStatus, PATIENT)
       .toEqual({ state: 'down', reason: expect.stringContaining('118 %') as string });
-    await cli('sites mailboxes update shop full@shop.example --quota-megabytes 125');
+    await cli('mail mailboxes update shop full@shop.example --quota-megabytes 125');
     expect(await readStatus()).toMatchObject({ state: 'degraded' });
   });
 
@@ -107,9 +107,9 @@ describe('a mailbox', () => {
     const erase = (id: string) => owner.post(`/sites/${id}/stored-mail/erase`, { address: 'gone@shop.example' });
     expect((await addMailbox('gone')).body).not.toHaveProperty('hint');
     expect([(await erase(ids.shop)).status, (await erase(ids.blog)).status]).toEqual([409, 403]);
-    await cli('sites mailboxes remove shop gone@shop.example');
-    expect(await cli('sites mailboxes usage shop')).toMatch(/^gone@shop.example +42 +3.*deleted$/m);
-    await cli('sites mailboxes erase shop gone@shop.example');
+    await cli('mail mailboxes remove shop gone@shop.example');
+    expect(await cli('mail mailboxes usage shop')).toMatch(/^gone@shop.example +42 +3.*deleted$/m);
+    await cli('mail mailboxes erase shop gone@shop.example');
     const payload = { siteId: ids.shop, address: 'gone@shop.example' };
     expect(node.commands.filter(({ type }) => type === 'mail.erase-mailbox')).toEqual([
       { type: 'mail.erase-mailbox', payload },
@@ -121,19 +121,19 @@ describe('a mailbox', () => {
     await setImport('sent');
     expect((await erase(ids.shop)).text).toContain('is being imported');
     await setImport('acknowledged');
-    expect(await cli('sites mailboxes add shop gone@shop.example')).toContain('has its former messages');
+    expect(await cli('mail mailboxes add shop gone@shop.example')).toContain('has its former messages');
   });
 
   it('is reached at mail.DOMAIN', async () => {
-    expect(await cli('sites mail-domains records shop shop.example')).toMatch(/^mail.shop.example +A +10.77.0.25$/m);
+    expect(await cli('mail domains records shop shop.example')).toMatch(/^mail.shop.example +A +10.77.0.25$/m);
   });
 });
 
 describe('blocked logins', () => {
   it('are listed and lifted by operators only', async () => {
     expect((await owner.post(`/mail-services/${ids.service}/blocks/examine`, {})).status).toBe(403);
-    expect(await cli('sites mail-services blocks')).toMatch(/^198.51.100.7 +ada@shop.example /m);
-    await cli('sites mail-services unblock 198.51.100.7');
+    expect(await cli('mail blocks')).toMatch(/^198.51.100.7 +ada@shop.example /m);
+    await cli('mail unblock 198.51.100.7');
     expect(node.commands).toContainEqual({ type: 'mail.lift-block', payload: { address: '198.51.100.7' } });
   });
 });
@@ -189,7 +189,7 @@ describe('fetching from another IMAP server', () => {
     expect((await admin.post(`/sites/${ids.shop}/import/imap`, { ...body, host: 'a\nimapc_ssl = no' })).status).toBe(
       400,
     );
-    await cli('sites mailboxes fetch shop imap.provider.example ada@shop.example --user web1p2 --starttls');
+    await cli('mail mailboxes fetch shop imap.provider.example ada@shop.example --user web1p2 --starttls');
     expect(readOrder()).toMatchObject({ port: 143, encryption: 'starttls', addresses: ['ada@shop.example'] });
     expect(JSON.parse(readOrder().credentials)).toEqual([{ user: 'web1p2', password: 'a password for tests only' }]);
   });
@@ -197,7 +197,7 @@ describe('fetching from another IMAP server', () => {
   it('adds the missing mailboxes of a list on request, and stores no password in the clear', async () => {
     const file = join(cluster.stores.dir, 'list.csv');
     await writeFile(file, 'Email;Password\r\nada@shop.example;first-secret\r\nNew@shop.example;second,secret\r\n');
-    const line = `sites mailboxes fetch shop imap.provider.example --list ${file} --skip-folder Trash`;
+    const line = `mail mailboxes fetch shop imap.provider.example --list ${file} --skip-folder Trash`;
     expect(await cli(line, 5)).toContain('has no mailbox for new@shop.example');
     expect(await cli(`${line} --add --layout slashes`)).toContain('new@shop.example was added');
     expect(readOrder()).toMatchObject({

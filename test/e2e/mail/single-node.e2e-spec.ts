@@ -38,7 +38,7 @@ afterAll(async () => {
 
 it('gives the only mail node the service without an arbiter, and reserves the address', async () => {
   await setMailRole(nodes[0], true);
-  await cli(`sites mail-services add main --host-name mail.hosting.example --address ${ADDRESS} --store main`);
+  await cli(`mail services add main --host-name mail.hosting.example --address ${ADDRESS} --store main`);
   await expectSections('singleMail', '', '');
   expect(await readService()).toContain('"state":"down"');
   nodes[0].mailServer = { state: 'serving', detail: '', queuedCount: 0 };
@@ -73,7 +73,7 @@ it('keeps the role that a single mail node had before the update', async () => {
   const setRecord = (fields: object) =>
     manager.query(`UPDATE mail_placement SET record = record || '${JSON.stringify(fields)}'`);
   await setRecord({ singleId: null, candidateIds: [nodes[1].machine.id], needsArbiter: true, keepsRole: true });
-  await cli('sites mail-services update main --host-name mx.hosting.example');
+  await cli('mail services update main --host-name mx.hosting.example');
   await expectSections('arbiter', 'writerRoles arbiter', 'arbiter');
   const before = await manager.query('SELECT record FROM mail_placement');
   const [migration, runner] = [new MailPlacement1799100700000(), manager.app.get(DataSource).createQueryRunner()];

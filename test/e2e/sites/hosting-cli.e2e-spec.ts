@@ -64,6 +64,18 @@ describe('directorate stores and sites', () => {
       expect(await done('-o', 'json', 'sites', 'show', text)).toContain('"name": "bucher"');
   });
 
+  it('summarise a site with its logins, and show every field on request', async () => {
+    await done('sites', 'upload-accounts', 'add', 'bucher', 'deploy', '--generate-password');
+    const summary = await done('sites', 'show', 'bucher');
+    expect(summary).toMatch(/^Domains +bücher\.example$/m);
+    expect(summary).toMatch(/^Disk +quota 10G$/m);
+    expect(summary).toMatch(/^SFTP +bucher\.deploy at 192\.0\.2\.80, port 2222$/m);
+    expect(summary).toMatch(/^Databases +none$/m);
+    expect(summary).not.toContain('spec.');
+    expect(await done('sites', 'show', 'bucher', '-o', 'wide')).toMatch(/^spec\.quotaBytes +10737418240$/m);
+    await done('sites', 'upload-accounts', 'remove', 'bucher', 'deploy');
+  });
+
   it('set keepsFilesOpen for a site', async () => {
     await done('sites', 'update', 'Shop.example', '--keep-files-open');
     expect(await done('export', '--kinds', 'site')).toContain('keepsFilesOpen: true');

@@ -27,9 +27,9 @@ async function installMissingPackages({ manager, nodes: [node] }: Installation):
   await manager.run('directorate addresses add 10.77.0.53');
   // Without Knot and IPVS, there is no success to wait for.
   await manager.run(
-    guideCommand('dns.md', 'directorate sites dns-services add', { '192.0.2.53': '10.77.0.53', ' --wait': '' }),
+    guideCommand('dns.md', 'directorate dns services add', { '192.0.2.53': '10.77.0.53', ' --wait': '' }),
   );
-  await untilSucceeds(manager, `directorate nodes show ${node.name} | grep 'missingPackages.*knot'`);
+  await untilSucceeds(manager, `directorate nodes show ${node.name} | grep 'Missing packages.*knot'`);
   for (const line of listLines(isCli)) await manager.run(line);
   expectEqual(
     await node.run('systemctl show -P ActiveState,UnitFileState knot'),
@@ -38,7 +38,7 @@ async function installMissingPackages({ manager, nodes: [node] }: Installation):
   );
   await untilSucceeds(node, 'ss -Hulnp sport = 53 | grep knotd');
   // A director without IPVS would be in the way of later chapters.
-  await manager.run('directorate sites dns-services remove main && directorate addresses remove 10.77.0.53');
+  await manager.run('directorate dns services remove main && directorate addresses remove 10.77.0.53');
   await manager.run(`directorate nodes update ${node.name} --roles app-server --confirm ${node.name}`);
 }
 

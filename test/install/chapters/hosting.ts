@@ -38,7 +38,7 @@ const visit = (): Promise<{ readonly visits: number; readonly limits: readonly s
 
 async function installMissing(manager: Machine, name: string): Promise<void> {
   await until(`the node to report that it lacks ${name}`, () =>
-    manager.run(`directorate nodes show node-1 | grep 'missingPackages.*${name}'`),
+    manager.run(`directorate nodes show node-1 | grep 'Missing packages.*${name}'`),
   );
   await follow(manager, 'nodes.md', 'directorate nodes install-packages');
 }
@@ -62,9 +62,9 @@ async function setUp({ manager, nodes: [node, other] }: Installation): Promise<v
 }
 
 async function publishPage({ manager, nodes: [node] }: Installation): Promise<void> {
-  await follow(manager, 'databases.md', 'directorate database-services add main');
-  await follow(manager, 'databases.md', 'directorate sites databases add');
-  const added = await follow(manager, 'databases.md', 'directorate sites database-users add');
+  await follow(manager, 'databases.md', 'directorate databases services add main');
+  await follow(manager, 'databases.md', 'directorate databases add');
+  const added = await follow(manager, 'databases.md', 'directorate databases users add');
   const password = /password[^:\n]*:\s+(\S+)/i.exec(added)?.[1];
   expect(password !== undefined, `no password was shown: ${added}`);
   await manager.run('apt install openssh-client');
@@ -113,25 +113,25 @@ async function runCronJob({ manager }: Installation): Promise<void> {
 
 async function dumpAndImport({ manager, nodes: [node] }: Installation): Promise<void> {
   const { visits } = await visit();
-  await follow(manager, 'databases.md', 'directorate sites databases dump');
+  await follow(manager, 'databases.md', 'directorate databases dump');
   await visit();
   await node.run('mv /srv/imports/shop_wp-*.sql.gz /srv/imports/old.sql.gz');
-  await follow(manager, 'databases.md', 'directorate sites databases import');
+  await follow(manager, 'databases.md', 'directorate databases import');
   expectEqual((await visit()).visits, visits + 1, 'the visits after the import');
 }
 
 async function backUpAndRestore({ manager, nodes: [node] }: Installation): Promise<void> {
-  await follow(manager, 'backup.md', 'directorate sites backup-schedules add');
+  await follow(manager, 'backup.md', 'directorate backups schedules add');
   const { visits } = await visit();
   const made = await follow(node, 'backup.md', 'directorate-agent backup');
   expect(made.includes('Backed up 1 database'), `the nightly backup: ${made}`);
   await visit();
-  await follow(manager, 'backup.md', 'directorate sites backups create');
-  const listed = await follow(manager, 'backup.md', 'directorate sites backups list');
+  await follow(manager, 'backup.md', 'directorate backups create');
+  const listed = await follow(manager, 'backup.md', 'directorate backups list');
   const day = /^([\d-]{10}) +yes +shop_wp/m.exec(listed)?.[1];
   expect(day !== undefined && /Z +yes +shop_wp/.test(listed), `the backups: ${listed}`);
   await node.run('rm -r /srv/www/shop/html');
-  await manager.run(guideCommand('backup.md', 'directorate sites backups restore').replace('2026-12-20', day));
+  await manager.run(guideCommand('backup.md', 'directorate backups restore').replace('2026-12-20', day));
   expectEqual((await visit()).visits, visits + 1, 'the visits after the restore');
 }
 

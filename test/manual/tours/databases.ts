@@ -8,18 +8,18 @@ const EXTERNAL_SERVER = `mariadb-install-db --no-defaults --user=mysql --datadir
     3306,
     'mariadbd --no-defaults --user=mysql --datadir=/run/directorate-db/data --socket=mysqld.sock --skip-name-resolve --init-file=/run/directorate-db/init.sql',
   )}`;
-const REMOVE_DATABASE = 'directorate sites databases remove shop shop_wp --wait';
+const REMOVE_DATABASE = 'directorate databases remove shop shop_wp --wait';
 
 /** It needs the site `shop`, and the nodes `node-1`, `db-1` and `db-2`. */
 export const DATABASES: PageFixture = {
   page: 'databases.md',
   before: TOLERATE_SLOW_NODES,
   steps: {
-    'directorate sites databases removed': {
-      before: `directorate sites database-users remove shop shop_wp --wait; ${REMOVE_DATABASE}`,
+    'directorate databases removed': {
+      before: `directorate databases users remove shop shop_wp --wait; ${REMOVE_DATABASE}`,
       shows: /shop_wp/,
     },
-    'directorate sites databases dump': { before: 'directorate sites databases add shop shop_wp --wait' },
+    'directorate databases dump': { before: 'directorate databases add shop shop_wp --wait' },
     'scp ': {
       before: async (hosts) => {
         await hosts.mustRun('db-1', startSshServer('db-1'));
@@ -31,11 +31,11 @@ export const DATABASES: PageFixture = {
         );
       },
     },
-    'directorate database-services list': { isRepeated: true, shows: /^(?=.*\bdb-2\b).* up\b/m },
-    'directorate database-services update main --node db-2': { before: (hosts) => hosts.powerOff('db-1') },
-    'directorate database-services add hosted': { before: (hosts) => hosts.mustRun(OUTSIDE, EXTERNAL_SERVER) },
-    'directorate sites databases add shop shop_wp --service': {
-      before: `${REMOVE_DATABASE}; directorate sites databases purge shop_wp --confirm shop_wp --wait`,
+    'directorate databases services list': { isRepeated: true, shows: /^(?=.*\bdb-2\b).* up\b/m },
+    'directorate databases services update main --node db-2': { before: (hosts) => hosts.powerOff('db-1') },
+    'directorate databases services add hosted': { before: (hosts) => hosts.mustRun(OUTSIDE, EXTERNAL_SERVER) },
+    'directorate databases add shop shop_wp --service': {
+      before: `${REMOVE_DATABASE}; directorate databases purge shop_wp --confirm shop_wp --wait`,
     },
   },
 };

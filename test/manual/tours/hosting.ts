@@ -27,7 +27,7 @@ export const SITES: Tour = {
       ],
       before: `directorate addresses add 10.0.0.80 --wait
         directorate stores add main --node node-1 --size 100G --wait
-        directorate database-services add main --node node-2 --wait`,
+        directorate databases services add main --node node-2 --wait`,
       steps: {
         ...VERIFY_SITE,
         'directorate sites import shop cpmove-shop': {
@@ -71,7 +71,7 @@ export const ACCOUNTS: Tour = {
       before: `directorate addresses add 10.0.0.80 --wait
         directorate stores add main --node node-1 --size 100G --wait`,
       steps: {
-        'directorate accounts usage': { shows: /^acme +5120\/10240 .* 1\/3 /m },
+        'directorate accounts usage': { shows: /^acme +5G\/10G .* 1\/3 /m },
         'directorate accounts sign-in-link': { shows: /^https?:\/\/[\d.]+:\d+\/panel\/#sign-in=/m },
       },
     },
@@ -90,8 +90,8 @@ export const DNS: Tour = {
         directorate stores add main --node node-1 --size 100G --wait
         directorate sites add shop.example --wait`,
       steps: {
-        'directorate sites dns records': { shows: /^www +A .* 192\.0\.2\.80$/m },
-        'directorate sites dns check': {
+        'directorate dns records': { shows: /^www +A .* 192\.0\.2\.80$/m },
+        'directorate dns check': {
           before: (hosts) => {
             const delegation = `--server=/shop.example/${hosts.addressOf('node-2')}`;
             return hosts.mustRun(
@@ -101,11 +101,11 @@ export const DNS: Tour = {
           },
           shows: /is delegated to this cluster/,
         },
-        'directorate sites dns update shop shop.example --zone-file': {
+        'directorate dns update shop shop.example --zone-file': {
           before: `echo '@ 1h IN MX 10 mail.example.net.' >shop.example.db`,
         },
-        'directorate sites dns show': { isRepeated: true, shows: /Every name server has the zone/ },
-        'directorate sites dns-services update': { stdin: 'b25seSBmb3IgdGhlIHRvdXIgb2YgdGhlIGd1aWRlcw==\n' },
+        'directorate dns show': { isRepeated: true, shows: /Every name server has the zone/ },
+        'directorate dns services update': { stdin: 'b25seSBmb3IgdGhlIHRvdXIgb2YgdGhlIGd1aWRlcw==\n' },
       },
     },
   ],
@@ -114,8 +114,8 @@ export const DNS: Tour = {
 /** Gives the resolver the records that the commands list, as an admin does at the DNS provider. */
 async function publishMailRecords(hosts: Hosts): Promise<void> {
   const options = ['--no-daemon --conf-file=/dev/null --no-resolv --no-hosts --local=/#/'];
-  for (const command of ['mail-services records', 'mail-domains records shop shop.example']) {
-    const printed = await hosts.mustRun(hosts.manager, `directorate sites ${command} --output json`);
+  for (const command of ['services records', 'domains records shop shop.example']) {
+    const printed = await hosts.mustRun(hosts.manager, `directorate mail ${command} --output json`);
     const { items } = JSON.parse(printed) as { items: Schemas['MailRecordView'][] };
     options.push(...items.flatMap(toDnsmasqOptions).map((option) => `'${option}'`));
   }
@@ -147,8 +147,8 @@ export const MAIL: Tour = {
         directorate stores add main --node node-3 --size 100G --wait
         directorate sites add shop.example --wait`,
       steps: {
-        'directorate sites mail-services list': { isRepeated: true, shows: /^main .* up\b/m },
-        'directorate sites mailboxes import': {
+        'directorate mail services list': { isRepeated: true, shows: /^main .* up\b/m },
+        'directorate mail mailboxes import': {
           before: async (hosts) => {
             await writeCpanelSettings('/srv/imports/cpmove-shop', {
               'homedir/etc/shop.example/shadow': `ada:$1$salt$${'a'.repeat(22)}:19000::::::\n`,
@@ -163,17 +163,17 @@ export const MAIL: Tour = {
       page: 'mailboxes.md',
       sections: ['Mail clients', 'Wrong passwords', 'Full and deleted mailboxes'],
       steps: {
-        'directorate sites mail-domains show': { shows: /clientCertificate/ },
-        'directorate sites mail-services blocks': { isRepeated: true, shows: /No IP address is blocked/ },
-        'directorate sites mailboxes usage': { shows: /^ada@shop\.example +1 /m },
+        'directorate mail domains show': { shows: /Client certificate/ },
+        'directorate mail blocks': { isRepeated: true, shows: /No IP address is blocked/ },
+        'directorate mail mailboxes usage': { shows: /^ada@shop\.example +1 /m },
       },
     },
     {
       page: 'mail-delivery.md',
       steps: {
-        'directorate sites mail-domains records': { shows: /^shop\.example +MX +10 mail\.hosting\.example\.$/m },
-        'directorate sites mail-domains check': { before: publishMailRecords, shows: /^shop\.example +dkim +ok/m },
-        'directorate sites mail-domains rotate-key shop shop.example --finish': { before: publishMailRecords },
+        'directorate mail domains records': { shows: /^shop\.example +MX +10 mail\.hosting\.example\.$/m },
+        'directorate mail domains check': { before: publishMailRecords, shows: /^shop\.example +dkim +ok/m },
+        'directorate mail domains rotate-key shop shop.example --finish': { before: publishMailRecords },
       },
     },
   ],

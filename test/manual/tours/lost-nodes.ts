@@ -4,10 +4,10 @@ import type { Hosts } from '../hosts.js';
 const STORE = '/srv/exported-stores/main';
 
 const isUp = (service: string, node: string): string =>
-  `directorate database-services list | grep -E '^${service} +up .*${node}'`;
+  `directorate databases services list | grep -E '^${service} +up .*${node}'`;
 /** Runs SQL on an app server, as the site does. */
 const query = (sql: string): string =>
-  `id=$(directorate database-services show main -o json | grep -m 1 -oE '[0-9A-Z]{26}')
+  `id=$(directorate databases services show main -o json | grep -m 1 -oE '[0-9A-Z]{26}')
   mariadb -N -S /run/directorate-db/$id/mysqld.sock -u shop -p${PASSWORD} shop -e "${sql}"`;
 const HAS_ROW = `${query('SELECT item FROM orders')} | grep tea`;
 /** Leaves the site's directory as it is on a new disk: newly created, and with no mark of an earlier recovery. */
@@ -20,18 +20,18 @@ async function setUp(hosts: Hosts): Promise<void> {
     TOLERATE_SLOW_NODES,
     'directorate addresses add 192.0.2.80 --wait',
     'directorate stores add main --node node-1 --size 1G --wait',
-    'directorate database-services add main --node node-1 --standby node-2 --address 192.0.2.60',
+    'directorate databases services add main --node node-1 --standby node-2 --address 192.0.2.60',
     'directorate sites add shop.example --wait',
-    'directorate sites databases add shop shop',
-    'directorate sites database-users add shop shop --databases shop --password',
-    'directorate database-services add other --node node-3 --address 192.0.2.62 --port 7410',
-    'directorate sites mail-services add main --host-name mail.hosting.example --address 192.0.2.25 --store main',
+    'directorate databases add shop shop',
+    'directorate databases users add shop shop --databases shop --password',
+    'directorate databases services add other --node node-3 --address 192.0.2.62 --port 7410',
+    'directorate mail services add main --host-name mail.hosting.example --address 192.0.2.25 --store main',
     `echo 'The shop' >${STORE}/shop/html/index.html`,
   ];
   for (const command of commands) await hosts.mustRun(hosts.manager, command, { stdin: `${PASSWORD}\n`.repeat(2) });
   await hosts.waitFor(`${isUp('main', 'node-2')}; ${isUp('other', 'node-3')}`);
   await hosts.waitFor(query(`CREATE TABLE orders AS SELECT 'tea' AS item`), 'node-4');
-  await hosts.waitFor(`directorate sites mail-services list | grep -E '^main .* up\\b'`);
+  await hosts.waitFor(`directorate mail services list | grep -E '^main .* up\\b'`);
   await hosts.mustRun(hosts.manager, 'mkdir /srv/backups; directorate backups enable /srv/backups');
   await hosts.waitFor('directorate backups run --no-manager --wait');
   for (const name of ['node-1', 'node-2']) await hosts.powerOff(name);
@@ -48,7 +48,7 @@ async function checkRecovered(hosts: Hosts): Promise<void> {
 async function loseAllVotes(hosts: Hosts): Promise<void> {
   const newestEpoch = `directorate redundancy history -o json | grep -oP '"epoch": ?\\K\\d+' | sort -n | tail -1`;
   const epoch = await hosts.mustRun(hosts.manager, newestEpoch);
-  await hosts.mustRun(hosts.manager, 'directorate database-services update main --without-standby --wait');
+  await hosts.mustRun(hosts.manager, 'directorate databases services update main --without-standby --wait');
   const erase = `data="$DIRECTORATE_AGENT_DIR/arbiter/data"
     pids=$(fuser "$data/member/snap/db"); rm -r "$data"; kill -KILL $pids`;
   await Promise.all(['node-3', 'node-4'].map((name) => hosts.mustRun(name, erase)));
@@ -76,7 +76,7 @@ export const LOST_NODES: Tour = {
         'directorate-agent vote-alone': { on: 'node-3', isRepeated: true },
         'directorate nodes recover node-4 --dry-run': { shows: /New roles of node-4: storage, mail/ },
         'directorate nodes recover node-4 --wait': { shows: /node-4 serves mail/ },
-        'directorate database-services update': { before: checkRecovered },
+        'directorate databases services update': { before: checkRecovered },
         'directorate nodes recover node-4 --stores': {
           before: async (hosts) => {
             await hosts.waitFor(isUp('main', 'node-3'));

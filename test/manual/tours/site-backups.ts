@@ -2,7 +2,7 @@ import { type PageFixture, PASSWORD, type Step } from '../fixture.js';
 import { OUTSIDE, startSshServer } from '../outside.js';
 
 /** The day comes from the list, because midnight may have passed since the backup. */
-const NEWEST_DAY = `directorate sites backups list shop | grep -m 1 -oE '^[0-9-]{10} ' | tr -d ' '`;
+const NEWEST_DAY = `directorate backups list shop | grep -m 1 -oE '^[0-9-]{10} ' | tr -d ' '`;
 const ON_FIRST_NODE: Step = { on: 'storage-1' };
 
 const BACKUP_HOST = `install -d -o backup /srv/backup-home /srv/sites
@@ -34,8 +34,8 @@ export const SITE_BACKUPS: PageFixture = {
       isRepeated: true,
       shows: /main +storage-1 +done/,
     },
-    'directorate sites backups files': { fill: { '2026-12-20': NEWEST_DAY }, shows: /index\.html +file/ },
-    'directorate sites backups restore': { fill: { '2026-12-20': NEWEST_DAY } },
+    'directorate backups files': { fill: { '2026-12-20': NEWEST_DAY }, shows: /index\.html +file/ },
+    'directorate backups restore': { fill: { '2026-12-20': NEWEST_DAY } },
     // `--day` selects the last backup up to that day, so any later day will do.
     'directorate-agent restore shop': { ...ON_FIRST_NODE, fill: { '2026-12-20': 'date -d tomorrow +%F' } },
     'restic ': { on: OUTSIDE, before: READ_WITH_KIT, env: { RESTIC_PASSWORD_FILE: 'backup-password' } },

@@ -96,13 +96,13 @@ describe('the options of commands', () => {
     'redundancy-groups accept-data',
     'revisions settings',
     'sites run',
-    'sites databases dump',
-    'sites databases import',
-    'sites mail-services retry',
-    'sites mail-services unblock',
-    'sites mailboxes erase',
-    'sites mailboxes fetch',
-    'sites mailboxes import',
+    'databases dump',
+    'databases import',
+    'mail retry',
+    'mail unblock',
+    'mail mailboxes erase',
+    'mail mailboxes fetch',
+    'mail mailboxes import',
   ];
 
   it('include --dry-run and --wait for every change that can be previewed', () => {

@@ -26,5 +26,7 @@ export function findExamples(command: Command): string[] {
 }
 
 /** Renders the section of examples that ends the help of a command. */
-export const renderExamples = (command: Command): string =>
-  ['', 'Examples:', ...findExamples(command).map((line) => `  ${line}`)].join('\n');
+export function renderExamples(command: Command): string {
+  const lines = findExamples(command).map((line) => `  ${line}`);
+  return lines.length === 0 ? '' : ['', 'Examples:', ...lines].join('\n');
+}

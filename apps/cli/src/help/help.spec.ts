@@ -55,8 +55,15 @@ describe('directorate --help', () => {
   it('lists every command under a topic', async () => {
     const help = await printHelp([]);
     expect(help).not.toMatch(/^Commands:/m);
-    expect(help).toMatch(
-      /^Web hosting:\n {2}sites\b.*\n {2}accounts\b.*\n {2}plans\b.*\n {2}backups\b.*\n {2}stores\b.*\n {2}certificate-authorities\b.*\n {2}service-domains\b.*\n {2}trusted-proxies\b.*\n {2}database-services\b.*\n\n/m,
-    );
+    const hosting = /^Web hosting:\n([^]*?)\n\n/m.exec(help)?.[1]?.match(/(?<=^ {2})[a-z-]+/gm);
+    expect(hosting).toEqual(expect.arrayContaining(['sites', 'databases', 'mail', 'dns', 'backups', 'stores']));
   });
+
+  it.each(['sites', 'sites add', 'sites update', 'mail', 'dns', 'databases', 'backups'])(
+    '%s has groups of at most 16 entries',
+    async (line) => {
+      const groups = (await printHelp(line.split(' '))).split('\n\n');
+      expect(groups.filter((group) => (group.match(/^ {2}\S/gm) ?? []).length > 16)).toEqual([]);
+    },
+  );
 });

@@ -1,6 +1,8 @@
 import type { NamedObject } from '#libs/api-client';
 import { fieldsOf, type Kind } from '#libs/kinds';
+import { megabytesText } from '../output/sizes.js';
 import type { Column } from '../output/table.js';
+import { isSizeField } from './size-flags.js';
 
 type Listed = NamedObject & { readonly site?: string; readonly spec: object };
 
@@ -12,8 +14,12 @@ export function fieldColumns(kind: Kind): Column<Listed>[] {
     ...fieldsOf(kind)
       .filter(([, field]) => field.isColumn === true)
       .map(([name, field]) => ({
-        heading: field.label.toUpperCase(),
-        cell: ({ spec }: Listed): unknown => Reflect.get(spec, name) ?? ('nullMeans' in field ? field.nullMeans : null),
+        heading: field.label.replace(' (MiB)', '').toUpperCase(),
+        cell: ({ spec }: Listed): unknown => {
+          const value: unknown = Reflect.get(spec, name);
+          if (isSizeField(name) && typeof value === 'number') return value === 0 ? 'none' : megabytesText(value);
+          return value ?? ('nullMeans' in field ? field.nullMeans : null);
+        },
       })),
   ];
 }

@@ -20,6 +20,7 @@ const kind = defineKind({
       max: 900,
       default: 60,
     },
+    quotaMegabytes: { type: 'integer', label: 'Quota', help: 'The quota.', min: 0, max: 4096, nullMeans: 'unlimited' },
     access: { type: 'choice', label: 'Access', help: 'The access.', choices: ['read', 'write'], default: 'read' },
     stores: { type: 'reference', label: 'Stores', help: 'The stores.', kind: 'store', isList: true },
     password: {
@@ -61,6 +62,11 @@ describe('the flags of fields', () => {
     ['', {}],
     ['--home-directory www --idle 2m', { homeDirectory: 'www', idleSeconds: 120 }],
     ['--access write --stores a,b', { access: 'write', stores: ['a', 'b'] }],
+    ['--quota 1.5G', { quotaMegabytes: 1536 }],
+    ['--quota 1K', { quotaMegabytes: 1 }],
+    ['--quota 0', { quotaMegabytes: 0 }],
+    ['--quota unlimited', { quotaMegabytes: null }],
+    ['--quota-megabytes 300', { quotaMegabytes: 300 }],
     ['--enable', { enabled: true }],
     ['--disable', { enabled: false }],
     ['--password', { password: 'typed' }],
@@ -70,6 +76,9 @@ describe('the flags of fields', () => {
 
   it.each([
     ['add', '', 'required option'],
+    ['update', '--quota 2048', 'Add a unit'],
+    ['update', '--quota 5G', 'from 0 to 4G'],
+    ['update', '--quota 1G --quota-megabytes 5', 'cannot be used with'],
     ['update', '--access all', 'Allowed choices'],
     ['update', '--enable --disable', 'cannot be used with'],
   ] as const)('refuse %s "%s"', async (verb, line, error) => {

@@ -4,8 +4,10 @@ import { defaultOf, type Field, fieldsOf, type Kind, type SecretField } from '#l
 import type { ControlledOptions } from '../change.js';
 import { toMidSentence } from '../mid-sentence.js';
 import { commaList, duration, wholeNumber } from '../options.js';
+import { megabytesText } from '../output/sizes.js';
 import type { Prompt } from '../prompt.js';
 import { readText } from '../text-file.js';
+import { createSizeOptions, isSizeField } from './size-flags.js';
 import type { FlagInput, SpecFlags } from './spec-flags.js';
 
 type Input = Omit<FlagInput<unknown, ControlledOptions>, 'session'>;
@@ -51,7 +53,7 @@ function optionsOf(name: string, field: Field, verb: 'add' | 'update'): Option[]
   const fallback = defaultOf(field);
   const unit = field.type === 'integer' && field.unit === 'seconds' ? 's' : '';
   const nullWord = field.type === 'integer' ? field.nullMeans : undefined;
-  const shown = nullWord ?? String(fallback ?? '');
+  const shown = nullWord ?? (isSizeField(name) ? megabytesText(Number(fallback)) : String(fallback ?? ''));
   const shownDefault = verb === 'add' && shown !== '' ? ` (default: ${shown}${unit})` : '';
   const help = `${toMidSentence(field.help)}${shownDefault}`;
   const option = (value: string): Option =>
@@ -60,9 +62,14 @@ function optionsOf(name: string, field: Field, verb: 'add' | 'update'): Option[]
     case 'text':
       if (field.isList === true) return [option('<list>').argParser(commaList)];
       return [field.isPem === true ? option('<file>').argParser(readPem) : option('<text>')];
-    case 'integer':
-      if (nullWord !== undefined) return [option(`<number|${nullWord}>`).argParser(numberOr(nullWord))];
-      return [unit === '' ? option('<number>').argParser(wholeNumber) : option('<duration>').argParser(duration)];
+    case 'integer': {
+      if (unit !== '' && nullWord === undefined) return [option('<duration>').argParser(duration)];
+      const count =
+        nullWord === undefined
+          ? option('<number>').argParser(wholeNumber)
+          : option(`<number|${nullWord}>`).argParser(numberOr(nullWord));
+      return isSizeField(name) ? createSizeOptions(count, field) : [count];
+    }
     case 'choice':
       return [option('<choice>').choices(field.choices)];
     case 'reference':
@@ -77,12 +84,13 @@ function optionsOf(name: string, field: Field, verb: 'add' | 'update'): Option[]
 }
 
 async function readField(name: string, field: Field, input: Input, prompt: Prompt): Promise<unknown> {
-  const [value, isOff] = optionsOf(name, field, 'update').map((option): unknown =>
+  const [first, second] = optionsOf(name, field, 'update').map((option): unknown =>
     Reflect.get(input.options, option.attributeName()),
   );
-  if (field.type === 'secret') return readSecret(field, value === true, input, prompt);
-  if (field.type === 'integer' && value !== undefined && value === field.nullMeans) return null;
-  return isOff === true ? false : value;
+  if (field.type === 'secret') return readSecret(field, first === true, input, prompt);
+  if (field.type === 'boolean') return second === true ? false : first;
+  const value = first ?? second;
+  return field.type === 'integer' && value !== undefined && value === field.nullMeans ? null : value;
 }
 
 /** A secret is never a flag's value, because other users of the host can see the arguments of a command. */

@@ -60,7 +60,7 @@ export function addKindCommands<Item extends NamedObject, One extends NamedObjec
   asList(list).description(help.list ?? `list the ${kind.plural}`);
 
   addVerb('show', '<name>', async ({ session, requests, names: [name = ''] }) => {
-    session.printer.object((await requests.find(name)).body);
+    session.printer.show((await requests.find(name)).body);
   }).description(help.show ?? `show ${one} with all its settings`);
 
   if (flags !== null) {

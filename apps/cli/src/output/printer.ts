@@ -1,8 +1,9 @@
 import { stringify } from 'yaml';
 import { ageOf } from './age.js';
+import { renderSummary } from './summary.js';
 import { renderFields, renderTable, safeText, type Column } from './table.js';
 
-/** `wide` adds an AGE column to tables. `name` prints only names, one per line. */
+/** `wide` adds an AGE column to tables, and shows every field and step. `name` prints only names, one per line. */
 export const FORMATS = ['table', 'wide', 'name', 'json', 'yaml'] as const;
 export type Format = (typeof FORMATS)[number];
 
@@ -40,6 +41,17 @@ export class Printer {
     if (this.format === 'name') this.#name(answer);
     else if (this.#isForPeople) this.#line(renderFields(shown));
     else this.#document(answer);
+  }
+
+  /** Prints the result of a `show` command: a summary, or every field in the other formats. */
+  show(answer: object): void {
+    if (this.isBrief) this.#line(renderSummary(answer));
+    else this.object(answer);
+  }
+
+  /** True for the default format, which leaves out what few readers need. */
+  get isBrief(): boolean {
+    return this.format === 'table';
   }
 
   /** Prints one object, with a ready-made summary in place of its fields for table output. */

@@ -16,3 +16,8 @@ export function sizeText(bytes: number | null): string {
   const power = bytes < 1024 ? 0 : Math.min(UNITS.length - 1, Math.floor(Math.log2(bytes) / 10));
   return `${Number((bytes / 1024 ** power).toFixed(1))}${UNITS[power] ?? ''}`;
 }
+
+export const megabytesText = (count: number): string => sizeText(count * 2 ** 20);
+
+/** Commander parser for a size that the API counts in MiB. It rounds up, because 0 often means no limit. */
+export const megabytes = (text: string): number => Math.ceil(byteSize(text) / 2 ** 20);

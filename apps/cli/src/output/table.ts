@@ -40,7 +40,7 @@ export function renderFields(value: unknown): string {
 }
 
 /** Renders a table if the items are flat and fit into one, and otherwise one block of fields per item. */
-function renderObjectList(items: readonly unknown[]): string {
+export function renderObjectList(items: readonly unknown[]): string {
   const rows = items.map((item) => new Map(flatten('', item)));
   const names = [...new Set(rows.flatMap((row) => [...row.keys()]))];
   const isFlat = rows.every((row) => ![...row.values()].some(isObjectList));
@@ -52,7 +52,7 @@ function renderObjectList(items: readonly unknown[]): string {
   return renderTable(columns, rows);
 }
 
-const indent = (text: string): string => text.replaceAll(/^(?=.)/gm, '  ');
+export const indent = (text: string): string => text.replaceAll(/^(?=.)/gm, '  ');
 
 /** Formats a value for a table cell. */
 export function cellText(value: unknown): string {
@@ -70,7 +70,7 @@ export function safeText(text: string): string {
   });
 }
 
-const isObjectList = (value: unknown): value is unknown[] =>
+export const isObjectList = (value: unknown): value is unknown[] =>
   Array.isArray(value) && value.some((item) => typeof item === 'object' && item !== null);
 
 /** Lists the values of nested objects under their dotted names. Arrays are not expanded. */

@@ -63,7 +63,7 @@ export function serviceHttpsAlarm(
   nowMs: number,
 ): NewAlarm | null {
   const fault = findFault(SERVICE_TITLES[service], record, hasAuthority, nowMs);
-  const command = service === 'mail' ? 'sites mail-services list' : 'service-domains list';
+  const command = service === 'mail' ? 'mail services list' : 'service-domains list';
   const hint = `See the reason for each domain with "directorate ${command}".`;
   return (
     fault && { code: 'service-https', ...fault, subject: { type: 'service-domain', id: service, name: service }, hint }
@@ -75,6 +75,6 @@ export function mailNameAlarm(record: CertificateRecord, hasAuthority: boolean, 
   const { id: name, progress } = record;
   const isElsewhere = progress.waiting.some(({ reason }) => /^It (points to|has no DNS record)/.test(reason));
   const fault = isElsewhere ? null : findFault(name, record, hasAuthority, nowMs);
-  const hint = 'See the reason with "directorate sites mail-domains show".';
+  const hint = 'See the reason with "directorate mail domains show".';
   return fault && { code: 'service-https', ...fault, subject: { type: 'service-domain', id: name, name }, hint };
 }

@@ -85,7 +85,7 @@ export async function backUpNode(
       : (document?.sections?.stores ?? []).filter((store) => !isStandby(store));
   if (stores.length === 0 && services.length === 0) {
     throw new DomainError('conflict', 'This node serves no store and no database service.', {
-      hint: 'Run this on a node that does. "directorate stores list" and "directorate database-services list" show them.',
+      hint: 'Run this on a node that does. "directorate stores list" and "directorate databases services list" show them.',
     });
   }
   const [lines, failures]: [string[], string[]] = [[], []];

@@ -203,7 +203,7 @@ describe('the backup destination', () => {
       'storage',
       KNOWN_SECTIONS.filter((name) => name !== 'backupDestination'),
     );
-    await cli('sites backup-schedules add nightly --kept-days 7 --kept-weeks 4 --kept-months 6 --wait');
+    await cli('backups schedules add nightly --kept-days 7 --kept-weeks 4 --kept-months 6 --wait');
     expect(first.sections.backupSchedule).toMatchObject({ keptDays: 7, keptWeeks: 4, keptMonths: 6 });
     expect(old.sections.backupSchedule?.keptDays).toBe(186);
     expect(await cli('backups status')).toContain('does not cover old-1');

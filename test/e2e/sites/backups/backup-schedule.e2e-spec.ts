@@ -18,7 +18,7 @@ async function readSpecs(): Promise<object[]> {
 
 /** Returns the number of the change's revision. */
 async function change(line: string): Promise<number> {
-  await cli(`sites backup-schedules ${line}`);
+  await cli(`backups schedules ${line}`);
   const { items } = (await cluster.admin.get('/revisions')).body as { items: { number: number }[] };
   return Math.max(...items.map(({ number }) => number));
 }
@@ -58,7 +58,7 @@ describe('the backup schedule', () => {
   });
 
   it('is deleted only after its weekly and monthly backups were given up', async () => {
-    expect(await cli('sites backup-schedules remove nightly', 5)).toContain('weekly and monthly backups');
+    expect(await cli('backups schedules remove nightly', 5)).toContain('weekly and monthly backups');
     await change('update nightly --kept-days 7 --kept-weeks 0 --kept-months 0');
     await cli(`revisions undo ${await change('remove nightly')}`);
     expect(await readSpecs()).toMatchObject([{ keptDays: 30 }]);

@@ -140,10 +140,10 @@ beforeAll(async () => {
   await cli('login');
   await cli('addresses add 192.0.2.80');
   await cli('stores add main --node storage-1 --size 10G');
-  await cli('database-services add main --node db-1');
+  await cli('databases services add main --node db-1');
   const site = await admin.post('/sites', { name: 'shop', spec: { domains: ['shop.example'] } });
   path = `/sites/${(site.body as { object: { id: string } }).object.id}/backups`;
-  await cli('sites databases add shop shop_wp');
+  await cli('databases add shop shop_wp');
 });
 afterAll(async () => {
   for (const end of endings) await end();
@@ -157,7 +157,7 @@ describe('the backups of a site', () => {
       { name: '2026-12-19', hasFiles: true, databases: [] },
     ];
     await expect.poll(list).toEqual({ backups, warnings: [] });
-    expect(await cli('sites backups list shop')).toMatch(/2026-12-20 +yes +shop_wp/);
+    expect(await cli('backups list shop')).toMatch(/2026-12-20 +yes +shop_wp/);
   });
 
   it('are sorted by their time, although an extra backup from before the nightly one has a later name', async () => {
@@ -179,9 +179,9 @@ describe('the backups of a site', () => {
   });
 
   it('are restored on both nodes, or only in part if the user says so', async () => {
-    expect(await cli('sites backups restore shop 2026-12-20 --dry-run')).toMatch(/db-1 +Restore the database shop_wp/);
-    await cli('sites backups restore shop 2026-12-20 --wait');
-    await cli('sites backups restore shop 2026-12-19 --no-databases --wait');
+    expect(await cli('backups restore shop 2026-12-20 --dry-run')).toMatch(/db-1 +Restore the database shop_wp/);
+    await cli('backups restore shop 2026-12-20 --wait');
+    await cli('backups restore shop 2026-12-19 --no-databases --wait');
     const files = { site: 'shop', store: 'main', databaseIds: [] };
     expect(storage.orders.splice(0)).toMatchObject([
       { ...files, backup: '2026-12-20' },
@@ -192,7 +192,7 @@ describe('the backups of a site', () => {
   });
 
   it('bring back DNS records and deleted mail addresses, but no old password of a mailbox that exists', async () => {
-    const restore = (flags: string) => cli(`sites backups restore shop 2026-12-20 --no-databases ${flags}`);
+    const restore = (flags: string) => cli(`backups restore shop 2026-12-20 --no-databases ${flags}`);
     const readSpecs = async () => {
       const rows = await manager.query<{ key: string; spec: object }>(
         `SELECT kind || ' ' || name AS key, spec FROM site_object`,
@@ -201,18 +201,16 @@ describe('the backups of a site', () => {
     };
     expect(await restore('--mail --zones --dry-run')).toContain('the oldest revision that is kept is newer');
     await cli('nodes update db-1 --roles app-server,mail');
-    await cli('sites mail-services add main --host-name mail.hosting.example --address 10.77.0.25 --store main');
-    await cli(
-      'sites dns-services add main --addresses 192.0.2.80 --name-servers ns.example.net --contact dns@example.net',
-    );
-    await cli('sites dns add shop shop.example --dnssec');
-    await cli('sites mail-domains add shop shop.example');
-    for (const name of ['ada', 'bob']) await cli(`sites mailboxes add shop ${name}@shop.example`);
+    await cli('mail services add main --host-name mail.hosting.example --address 10.77.0.25 --store main');
+    await cli('dns services add main --addresses 192.0.2.80 --name-servers ns.example.net --contact dns@example.net');
+    await cli('dns add shop shop.example --dnssec');
+    await cli('mail domains add shop shop.example');
+    for (const name of ['ada', 'bob']) await cli(`mail mailboxes add shop ${name}@shop.example`);
     const before = await readSpecs();
     backedUpAt = new Date().toISOString();
-    await cli('sites dns add-record shop shop.example @ TXT wrong');
-    await cli('sites mailboxes remove shop ada@shop.example');
-    await cli('sites mailboxes update shop bob@shop.example --password');
+    await cli('dns add-record shop shop.example @ TXT wrong');
+    await cli('mail mailboxes remove shop ada@shop.example');
+    await cli('mail mailboxes update shop bob@shop.example --password');
     const changed = await readSpecs();
     const restored = { ...before, 'mailbox bob@shop.example': changed['mailbox bob@shop.example'] };
 
@@ -223,7 +221,7 @@ describe('the backups of a site', () => {
     expect(await readSpecs()).toEqual(changed);
     await restore('--mail --zones --wait');
     expect(await readSpecs()).toEqual(restored);
-    await cli('sites dns remove shop shop.example');
+    await cli('dns remove shop shop.example');
     await restore('--no-files --zones --wait');
     expect(await readSpecs()).toEqual(restored);
     await restore('--no-files --mail --discard-damaged --wait');
@@ -236,13 +234,13 @@ describe('the backups of a site', () => {
 
   it('are restored in single files only by agents that can do that', async () => {
     for (const line of ['files shop 2026-12-20', 'restore shop 2026-12-20 --only-path html/a'])
-      expect(await cli(`sites backups ${line}`, 5)).toContain('older than release 0.4');
+      expect(await cli(`backups ${line}`, 5)).toContain('older than release 0.4');
     for (const node of [storage, database]) node.agentVersion = '0.4.0';
     await expect
       .poll(async () => (await admin.post(`${path}/files/examine`, { backup: '2026-12-20' })).status)
       .toBe(200);
-    expect(await cli('sites backups files shop 2026-12-20 /html/')).toMatch(/page-0.php +file +2K[^]*page-1.php/);
-    await cli('sites backups restore shop 2026-12-20 --only-path /srv/www/shop/html/a --only-path html/b/ --wait');
+    expect(await cli('backups files shop 2026-12-20 /html/')).toMatch(/page-0.php +file +2K[^]*page-1.php/);
+    await cli('backups restore shop 2026-12-20 --only-path /srv/www/shop/html/a --only-path html/b/ --wait');
     expect(storage.orders.splice(0)).toMatchObject([{ restores: 'pages', paths: ['html/a', 'html/b'] }]);
     expect(database.orders).toEqual([]);
     expect(problemOf(await admin.post(`${path}/restore`, { backup: '2026-12-20', paths: [] })).code).toBe(
@@ -251,9 +249,9 @@ describe('the backups of a site', () => {
   });
 
   it('bring back one database, or one mailbox', async () => {
-    await cli('sites backups restore shop 2026-12-20 --only-database shop_wp --wait');
-    for (const name of ['ada', 'bob']) await cli(`sites mailboxes remove shop ${name}@shop.example`);
-    await cli('sites backups restore shop 2026-12-20 --only-mailbox Ada@Shop.Example --wait');
+    await cli('backups restore shop 2026-12-20 --only-database shop_wp --wait');
+    for (const name of ['ada', 'bob']) await cli(`mail mailboxes remove shop ${name}@shop.example`);
+    await cli('backups restore shop 2026-12-20 --only-mailbox Ada@Shop.Example --wait');
     expect(await manager.query(`SELECT name FROM site_object WHERE kind = 'mailbox'`)).toEqual([
       { name: 'ada@shop.example' },
     ]);
@@ -267,13 +265,13 @@ describe('the backups of a site', () => {
     [' --only-database shop_wp', true],
     [' --only-mailbox ada@shop.example', false],
   ])('restart PHP after a restore with %j: %s', async (flags, isRestarted) => {
-    const restore = () => cli(`sites backups restore shop 2026-12-20${flags} --wait`);
+    const restore = () => cli(`backups restore shop 2026-12-20${flags} --wait`);
     expect(await restartsPhp(manager, 'shop', restore)).toBe(isRestarted);
     for (const { orders } of [storage, database]) orders.length = 0;
   });
 
   it('replace nothing on one node if the other cannot fetch its part', async () => {
-    const restore = 'sites backups restore shop 2026-12-20 --wait';
+    const restore = 'backups restore shop 2026-12-20 --wait';
     for (const node of [database, storage]) {
       node.failure = 'A pack is missing.';
       expect(await cli(restore, 6)).toContain('not retried automatically');
@@ -289,9 +287,9 @@ describe('the backups of a site', () => {
   });
 
   it.each([
-    ['sites backups restore shop 2026-12-20 --no-databases', 'backup.restore', 'restore'],
-    ['sites backups create shop --no-files', 'backup.create', 'backup'],
-    ['sites databases dump shop shop_wp', 'database.dump', 'dump'],
+    ['backups restore shop 2026-12-20 --no-databases', 'backup.restore', 'restore'],
+    ['backups create shop --no-files', 'backup.create', 'backup'],
+    ['databases dump shop shop_wp', 'database.dump', 'dump'],
   ])('end "%s" when its node is lost and another has taken over', async (line, type, work) => {
     await cli(line);
     const readLast = () =>
@@ -320,7 +318,7 @@ describe('the backups of a site', () => {
   it('wait for a silent node whose data no other node serves', async () => {
     const finish = new AbortController();
     working = once(finish.signal, 'abort').then(() => undefined);
-    await cli('sites backups create shop --no-files');
+    await cli('backups create shop --no-files');
     database.isSilent = true;
     await expect.poll(async () => (await admin.post(path, {})).text).toContain('No node serves the databases');
     await manager.app.get(AbandonedTransfers, { strict: false }).work();
@@ -334,7 +332,7 @@ describe('the backups of a site', () => {
 
   it('are made on request under one name, one at a time', async () => {
     working = new Promise((resolve) => onTestFinished(() => resolve()));
-    await cli('sites backups create shop');
+    await cli('backups create shop');
     expect(problemOf(await admin.post(path, {})).code).toBe('node-busy');
     await expect.poll(() => storage.orders.length + database.orders.length).toBe(2);
     const { backup } = storage.orders[0] as { backup: string };
@@ -420,7 +418,7 @@ describe('the backups of a site', () => {
     expect((await admin.post('/backup-schedules', { name: 'a', spec: { time: '3 am' } })).text).toContain(
       '00:00 to 23:59',
     );
-    await cli('sites backup-schedules add nightly --time 3:15 --kept-days 14 --wait');
+    await cli('backups schedules add nightly --time 3:15 --kept-days 14 --wait');
     for (const { document } of [storage, database])
       expect(document?.sections?.backupSchedule).toEqual({ atMinute: 195, keptDays: 14 });
     expect((await admin.post('/backup-schedules', { name: 'second', spec: {} })).status).toBe(409);

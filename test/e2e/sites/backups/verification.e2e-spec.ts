@@ -79,10 +79,10 @@ beforeAll(async () => {
     'login',
     'addresses add 192.0.2.80',
     'stores add main --node node-1 --size 10G',
-    'database-services add main --node node-1',
+    'databases services add main --node node-1',
     'sites add shop.example',
     'sites add blog.example',
-    'sites databases add shop shop_wp --wait',
+    'databases add shop shop_wp --wait',
   ])
     await cli(line);
   at = new Date().toISOString();

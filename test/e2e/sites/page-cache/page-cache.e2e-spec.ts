@@ -130,6 +130,11 @@ describe('the caches of a site', () => {
     await cli(`apply -f ${file} --dry-run --exit-code`);
   });
 
+  it('are changed with one line of output, unless all steps are asked for', async () => {
+    expect(await cli('sites update shop --max-workers 7 --wait')).toMatch(/^.+: succeeded \(revision \d+\)\.\n$/);
+    expect(await cli('sites update shop --max-workers 8 --wait -o wide')).toContain('machine-state.apply succeeded');
+  });
+
   it('leave the page cache unused while the site uses Apache, and say so', async () => {
     expect(await cli('sites update shop --apache --wait')).toContain('not used while the site uses Apache');
     expect((await served()).usesPageCache).toBeUndefined();
@@ -273,7 +278,7 @@ describe('the hit rate', () => {
     await store(two, 0, { pageRequests: 2000, cacheHits: 2500 });
     await store(two, 3, { pageRequests: 4000, cacheHits: 0 });
     expect(await readStatus()).toMatchObject({ pageRequests: 3000, cacheHits: 2900, hitPercent: 96.6 });
-    expect(await cli('sites show shop')).toMatch(/hitPercent\W+96\.6/);
+    expect(await cli('sites show shop')).toMatch(/Page cache .* 96\.6 % hits/);
     expect(await cli('sites traffic shop --days')).toContain('96 %');
     const metrics = await supertest(manager.server).get('/metrics').set('authorization', `Bearer ${admin.token}`);
     expect(metrics.text).toContain('directorate_site_month_cache_hits{site="shop"} 2900');

@@ -88,7 +88,7 @@ describe('the request settings of a site', () => {
     await cluster.manager.query(`UPDATE site SET request_settings = DEFAULT WHERE name = 'blog'`);
     await directorate('sites update blog --description older');
     await expect.poll(() => served('blog')?.requestSettings).toBeUndefined();
-    expect(await directorate('sites show blog')).toContain('html-first');
+    expect(await directorate('sites show blog -o wide')).toContain('html-first');
   });
 
   it('are changed one by one, and reach the app server', async () => {

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import { asChange, changeQuery, reportStoredChange, type ChangeOptions } from '../../change.js';
+import { asChange, changeQuery, reportSaved, type ChangeOptions } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { commaList } from '../../options.js';
@@ -107,7 +107,7 @@ async function replace(
   const { id, body, etag } = await grantsOf(session, name);
   const params = { path: { id }, header: { 'If-Match': etag }, query: changeQuery(options) };
   const answer = await session.api.PUT('/api/v1/users/{id}/grants', { params, body: { items: next(body.items) } });
-  reportStoredChange(session, unwrap(answer).body, options);
+  reportSaved(session, unwrap(answer).body, options, `the grants of ${name}`);
 }
 
 /** A grant can outlive its object, so the object may no longer exist. */

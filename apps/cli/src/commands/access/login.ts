@@ -50,7 +50,7 @@ export function addLogin(program: Command, sessionOf: SessionOf, prompt: Prompt)
     .description('show the current user')
     .action(async (_options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object(unwrap(await session.api.GET('/api/v1/users/me')).body);
+      session.printer.show(unwrap(await session.api.GET('/api/v1/users/me')).body);
     });
 
   program

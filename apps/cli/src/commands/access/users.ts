@@ -1,6 +1,13 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import { asChange, changeQuery, idempotent, reportStoredChange, type ChangeOptions } from '../../change.js';
+import {
+  asChange,
+  changeQuery,
+  idempotent,
+  reportSaved,
+  reportStoredChange,
+  type ChangeOptions,
+} from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { listAll, type ListOptions } from '../../lookup.js';
 import { forEachOf } from '../../each.js';
@@ -49,7 +56,7 @@ export function addUsers(program: Command, sessionOf: SessionOf, prompt: Prompt)
     .description('show one user')
     .action(async (name: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object((await userOf(session, name)).body);
+      session.printer.show((await userOf(session, name)).body);
     });
 
   asChange(noun.command('add <name>'))
@@ -63,7 +70,7 @@ export function addUsers(program: Command, sessionOf: SessionOf, prompt: Prompt)
       const spec = { ...changesOf(options), role: options.role };
       const params = { header: idempotent(), query: changeQuery(options) };
       const answer = await session.api.POST('/api/v1/users', { params, body: { name, password, spec } });
-      reportStoredChange(session, unwrap(answer).body, options);
+      reportSaved(session, unwrap(answer).body, options, `the user ${name}`);
     });
 
   asChange(noun.command('update <name>'))
@@ -82,7 +89,7 @@ export function addUsers(program: Command, sessionOf: SessionOf, prompt: Prompt)
         params: { path: { id: user.id }, header: { 'If-Match': etag }, query: changeQuery(options) },
         body: { spec: changesOf(options), ...(password === undefined ? {} : { password }) },
       });
-      reportStoredChange(session, unwrap(answer).body, options);
+      reportSaved(session, unwrap(answer).body, options, `the user ${name}`);
     });
 
   asChange(noun.command('remove <name...>'))

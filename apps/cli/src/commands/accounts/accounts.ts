@@ -7,6 +7,8 @@ import { forEachOf } from '../../each.js';
 import { fieldColumns } from '../../kinds/field-columns.js';
 import { fieldFlags } from '../../kinds/field-flags.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
+import { isSizeField } from '../../kinds/size-flags.js';
+import { megabytesText } from '../../output/sizes.js';
 import type { Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import { addAccountImports } from '../site-imports/accounts.js';
@@ -20,13 +22,13 @@ const STATE_VERBS = [
   ['terminate', 'terminated', 'terminate accounts; their sites are archived until you purge them'],
 ] as const;
 
-const showTotal = ({ used, limit }: Schemas['AccountTotalView']): string =>
-  limit === null ? String(used) : `${used}/${limit}`;
+const showTotal = ({ used, limit }: Schemas['AccountTotalView'], format: (count: number) => string = String): string =>
+  limit === null ? format(used) : `${format(used)}/${format(limit)}`;
 
 const USAGE_HEADINGS: Readonly<Record<keyof Schemas['AccountUsageView'], string>> = {
-  diskMegabytes: 'QUOTAS (MIB)',
-  storedMegabytes: 'STORED (MIB)',
-  trafficMegabytes: 'TRAFFIC (MIB)',
+  diskMegabytes: 'QUOTAS',
+  storedMegabytes: 'STORED',
+  trafficMegabytes: 'TRAFFIC',
   sites: 'SITES',
   domains: 'DOMAINS',
   databases: 'DATABASES',
@@ -41,7 +43,8 @@ const USAGE_COLUMNS: readonly Column<Account>[] = [
   { heading: 'NAME', cell: ({ name }) => name },
   ...Object.entries(USAGE_HEADINGS).map(([total, heading]) => ({
     heading,
-    cell: ({ status }: Account) => showTotal(status.usage[total as keyof typeof USAGE_HEADINGS]),
+    cell: ({ status }: Account) =>
+      showTotal(status.usage[total as keyof typeof USAGE_HEADINGS], isSizeField(total) ? megabytesText : String),
   })),
 ];
 

@@ -23,7 +23,7 @@ export function addManager(program: Command, sessionOf: SessionOf): void {
     .description("show the manager's certificate, TLS settings and start time")
     .action(async (_options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object(unwrap(await session.api.GET('/api/v1/manager')).body);
+      session.printer.show(unwrap(await session.api.GET('/api/v1/manager')).body);
     });
 
   asChange(noun.command('update'))

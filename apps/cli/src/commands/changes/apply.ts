@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { asControlledChange, secondsOf, type ControlledOptions } from '../../change.js';
+import { asControlledChange, describeOutcome, secondsOf, type ControlledOptions } from '../../change.js';
 import type { CliWorld, SessionOf } from '../../cli.js';
 import { EXIT, OperationFailed, UsageError } from '../../exit-codes.js';
 import { readDocuments, type SourceDocument } from '../../apply/document.js';
@@ -120,16 +120,23 @@ async function finish(
   answer: SetAnswer | null,
   options: ApplyOptions,
 ): Promise<void> {
+  const { isBrief } = session.printer;
   const begun = answer?.operation ?? null;
   const isAwaited = options.wait !== undefined && options.wait !== false;
-  const operation = begun !== null && isAwaited ? await session.follow(begun, secondsOf(options.wait ?? true)) : begun;
+  const operation =
+    begun !== null && isAwaited ? await session.follow(begun, secondsOf(options.wait ?? true), { isBrief }) : begun;
   const { edits } = preview;
   const shown = operation === null ? {} : { operation: operation.id, state: operation.state };
   const revision = answer?.revision ?? null;
-  session.printer.object(
-    { ...documentOf(preview, answer), operation },
-    { changed: true, edits: edits.length, ...shown, ...(revision === null ? {} : { revision }) },
-  );
+  const result = { ...documentOf(preview, answer), operation };
+  if (isBrief && operation !== null) session.printer.summary(result, describeOutcome(operation, revision));
+  else
+    session.printer.object(result, {
+      changed: true,
+      edits: edits.length,
+      ...shown,
+      ...(revision === null ? {} : { revision }),
+    });
   if (answer?.hint !== undefined) session.printer.note(`→ ${answer.hint}`);
 }
 

@@ -88,12 +88,8 @@ async function readExternal(
   return { host, user, password: await prompt.secret(`Password of ${user} on ${host}: `) };
 }
 
-/** Adds `database-services list | show | add | update | remove`. */
-export function addDatabaseServices(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
-  const noun = program
-    .command('database-services')
-    .alias('database-service')
-    .description('manage the MariaDB servers for sites');
+/** Adds `databases services list | show | add | update | remove`. */
+export function addDatabaseServiceVerbs(noun: Command, sessionOf: SessionOf, prompt: Prompt): void {
   addKindCommands<Service, Service, ServiceOptions>(noun, sessionOf, {
     kind: kindOf('database-service'),
     columns: COLUMNS,

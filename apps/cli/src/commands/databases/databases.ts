@@ -21,6 +21,7 @@ import { sizeText } from '../../output/sizes.js';
 import { type Column, safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import type { Session } from '../../session.js';
+import { addDatabaseServiceVerbs } from './database-services.js';
 
 type Database = Schemas['DatabaseView'];
 type User = Schemas['DatabaseUserView'];
@@ -56,22 +57,30 @@ const REMOVED_COLUMNS: readonly Column<Removed>[] = [
   { heading: 'SIZE', cell: ({ sizeBytes }) => sizeText(sizeBytes) },
 ];
 
-/** Adds `sites databases` and `sites database-users`. */
-export function addDatabases(sites: Command, sessionOf: SessionOf, prompt: Prompt): void {
-  const databases = sites.command('databases').alias('database').description('manage the databases of sites');
+/** Adds `databases`. */
+export function addDatabases(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  const databases = program
+    .command('databases')
+    .alias('database')
+    .description('manage databases, their users and the MariaDB servers');
+  addDatabaseVerbs(databases, sessionOf, prompt);
+  databases.commandsGroup('Users and servers:');
+  addDatabaseUserVerbs(databases.command('users').description('manage the database users of sites'), sessionOf, prompt);
+  addDatabaseServiceVerbs(databases.command('services').description('manage the MariaDB servers'), sessionOf, prompt);
+}
+
+export function addDatabaseVerbs(databases: Command, sessionOf: SessionOf, prompt: Prompt): void {
   addKindCommands<Database, Database, ControlledOptions>(databases, sessionOf, {
     kind: database,
     columns: DATABASE_COLUMNS,
-    flags: { ...fieldFlags(database, prompt), example: '--quota-megabytes 2048' },
+    flags: { ...fieldFlags(database, prompt), example: '--quota 2G' },
     help: { remove: 'remove databases; their data is kept until it is purged' },
   });
   addTransfers(databases, sessionOf, prompt);
   addRemoved(databases, sessionOf);
+}
 
-  const users = sites
-    .command('database-users')
-    .alias('database-user')
-    .description('manage the database users of sites');
+export function addDatabaseUserVerbs(users: Command, sessionOf: SessionOf, prompt: Prompt): void {
   addKindCommands<User, User, ControlledOptions>(users, sessionOf, {
     kind: user,
     columns: [...fieldColumns(user), ...STATUS_COLUMNS],

@@ -82,21 +82,31 @@ const ZONE_FLAGS: SpecFlags<Zone, ZoneOptions> = {
   },
 };
 
-/** Adds `sites dns-services` and `sites dns-zones`. */
-export function addDns(sites: Command, sessionOf: SessionOf, prompt: Prompt): void {
+/** Adds `dns`. */
+export function addDns(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  const dns = program.command('dns').description('manage DNS zones, their records and the name servers');
+  addZoneVerbs(dns, sessionOf);
+  dns.commandsGroup('Servers:');
+  addDnsServiceVerbs(dns.command('services').description("manage the cluster's name servers"), sessionOf, prompt);
+}
+
+export function addDnsServiceVerbs(noun: Command, sessionOf: SessionOf, prompt: Prompt): void {
   const service = kindOf('dns-service');
-  addKindCommands(sites.command('dns-services').description("manage the cluster's name servers"), sessionOf, {
+  addKindCommands(noun, sessionOf, {
     kind: service,
     columns: fieldColumns(service),
     flags: fieldFlags(service, prompt),
   });
-  const zones = sites.command('dns-zones').alias('dns').description('manage the DNS zones and records of sites');
+}
+
+export function addZoneVerbs(zones: Command, sessionOf: SessionOf): void {
   addKindCommands<Zone, Zone, ZoneOptions>(zones, sessionOf, {
     kind,
     columns: ZONE_COLUMNS,
     flags: ZONE_FLAGS,
     help: { show: 'show a zone with its name servers and its DS record' },
   });
+  zones.commandsGroup('Records and delegation:');
   addReadingCommands(zones, sessionOf);
   addRecordCommands(zones, sessionOf);
 }

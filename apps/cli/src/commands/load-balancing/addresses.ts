@@ -48,7 +48,7 @@ export function addAddresses(program: Command, sessionOf: SessionOf): void {
     .description('show one address')
     .action(async (address: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object((await addressOf(session, address)).body);
+      session.printer.show((await addressOf(session, address)).body);
     });
 
   withSettings(noun.command('add <address>'))

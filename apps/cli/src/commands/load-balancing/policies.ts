@@ -47,7 +47,7 @@ export function addPolicies(program: Command, sessionOf: SessionOf): void {
     .description('show a policy')
     .action(async (name: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object((await policyOf(session, name)).body);
+      session.printer.show((await policyOf(session, name)).body);
     });
 
   asControlledChange(asPolicy(noun.command('add <name>')))

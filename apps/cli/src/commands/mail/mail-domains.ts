@@ -9,7 +9,7 @@ import { asRollover, RECORD_COLUMNS, reportFindings, type RolloverOptions, toRol
 
 type Domain = Schemas['MailDomainView'];
 
-/** Adds the commands of `sites mail-domains` that are about the DNS. */
+/** Adds the commands of `mail domains` that are about the DNS. */
 export function addDomainVerbs(noun: Command, sessionOf: SessionOf): void {
   const addVerb = (
     name: string,

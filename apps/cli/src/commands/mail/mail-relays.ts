@@ -8,8 +8,7 @@ import type { Prompt } from '../../prompt.js';
 
 const kind = kindOf('mail-relay');
 
-/** Adds `sites mail-relays list | show | add | update | remove`. */
-export function addMailRelays(sites: Command, sessionOf: SessionOf, prompt: Prompt): void {
-  const noun = sites.command('mail-relays').description('manage the SMTP server through which sites send mail');
+/** Adds `mail relays list | show | add | update | remove`. */
+export function addMailRelayVerbs(noun: Command, sessionOf: SessionOf, prompt: Prompt): void {
   addKindCommands(noun, sessionOf, { kind, columns: fieldColumns(kind), flags: fieldFlags(kind, prompt) });
 }

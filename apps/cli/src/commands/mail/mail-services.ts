@@ -41,11 +41,10 @@ const BLOCK_COLUMNS: readonly Column<Schemas['LoginBlockView']>[] = [
   { heading: 'UNTIL', cell: ({ until }) => until },
 ];
 
-/** Adds `sites mail-services`. */
-export function addMailServices(sites: Command, sessionOf: SessionOf, prompt: Prompt): void {
-  const noun = sites.command('mail-services').description("manage the cluster's mail servers and their queue");
-  addKindCommands(noun, sessionOf, { kind, columns: COLUMNS, flags: fieldFlags(kind, prompt) });
-  const addVerb = (
+/** Returns a function that adds a verb which acts on the cluster's only mail service. */
+const createVerbAdder =
+  (noun: Command, sessionOf: SessionOf) =>
+  (
     usage: string,
     description: string,
     action: (session: Session, params: { path: { id: string } }, word: string | undefined) => Promise<void>,
@@ -56,6 +55,11 @@ export function addMailServices(sites: Command, sessionOf: SessionOf, prompt: Pr
       await action(session, { path: { id: (await requireMailService(session)).id } }, verb.args[0]);
     });
   };
+
+/** Adds the verbs of `mail services`. */
+export function addMailServiceVerbs(noun: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  addKindCommands(noun, sessionOf, { kind, columns: COLUMNS, flags: fieldFlags(kind, prompt) });
+  const addVerb = createVerbAdder(noun, sessionOf);
   addVerb('records', 'list the DNS records that the host name needs', async (session) => {
     session.printer.list({ items: (await requireMailService(session)).status.records }, RECORD_COLUMNS);
   });
@@ -78,6 +82,11 @@ export function addMailServices(sites: Command, sessionOf: SessionOf, prompt: Pr
       const { body } = unwrap(await session.api.POST('/api/v1/mail-services/{id}/dkim-rollover', request));
       await reportChange(session, body, options);
     });
+}
+
+/** Adds `mail queue | retry | discard | blocks | unblock | trace`. */
+export function addQueueVerbs(noun: Command, sessionOf: SessionOf): void {
+  const addVerb = createVerbAdder(noun, sessionOf);
   addVerb('queue', 'list the messages that wait for delivery', async (session, params) => {
     printQueue(session, unwrap(await session.api.POST('/api/v1/mail-services/{id}/queue/examine', { params })).body);
   });

@@ -11,21 +11,48 @@ import type { Prompt } from '../../prompt.js';
 import type { Session } from '../../session.js';
 import { siteOf } from '../sites/lookup/find-site.js';
 import { addDomainVerbs } from './mail-domains.js';
+import { addMailRelayVerbs } from './mail-relays.js';
+import { addMailServiceVerbs, addQueueVerbs } from './mail-services.js';
 import { addMailboxTools } from './mailbox-tools.js';
 
 const IMPORT_SECONDS = 6 * 3600;
 
-/** Adds `sites mail-domains`, `sites mailboxes` and `sites mail-forwarders`. */
-export function addMail(sites: Command, sessionOf: SessionOf, prompt: Prompt): void {
-  const addNoun = (type: 'mail-domain' | 'mailbox' | 'mail-forwarder', description: string): Command => {
-    const kind = kindOf(type);
-    const noun = sites.command(kind.plural.replace(' ', '-')).description(description);
-    const columns: Column<Schemas['MailboxView']>[] = [...fieldColumns(kind), ...STATUS_COLUMNS];
-    addKindCommands(noun, sessionOf, { kind, columns, flags: fieldFlags(kind, prompt) });
-    return noun;
-  };
-  addDomainVerbs(addNoun('mail-domain', 'manage the domains for which sites have mail'), sessionOf);
-  const mailboxes = addNoun('mailbox', 'manage the mailboxes of sites');
+/** Adds `mail`. */
+export function addMail(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  const mail = program.command('mail').description('manage mailboxes, mail domains, the queue and the mail servers');
+  const addNoun = (name: string, description: string): Command => mail.command(name).description(description);
+  addMailDomainVerbs(addNoun('domains', 'manage the domains for which sites have mail'), sessionOf, prompt);
+  addMailboxVerbs(addNoun('mailboxes', 'manage the mailboxes of sites'), sessionOf, prompt);
+  addForwarderVerbs(addNoun('forwarders', 'manage forwarders and catch-all addresses'), sessionOf, prompt);
+  mail.commandsGroup('Delivery and logins:');
+  addQueueVerbs(mail, sessionOf);
+  mail.commandsGroup('Servers:');
+  addMailServiceVerbs(addNoun('services', "manage the cluster's mail servers"), sessionOf, prompt);
+  addMailRelayVerbs(addNoun('relays', 'manage the SMTP server through which sites send mail'), sessionOf, prompt);
+}
+
+function addObjectVerbs(
+  type: 'mail-domain' | 'mailbox' | 'mail-forwarder',
+  noun: Command,
+  sessionOf: SessionOf,
+  prompt: Prompt,
+): void {
+  const kind = kindOf(type);
+  const columns: Column<Schemas['MailboxView']>[] = [...fieldColumns(kind), ...STATUS_COLUMNS];
+  addKindCommands(noun, sessionOf, { kind, columns, flags: fieldFlags(kind, prompt) });
+}
+
+export function addMailDomainVerbs(domains: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  addObjectVerbs('mail-domain', domains, sessionOf, prompt);
+  addDomainVerbs(domains, sessionOf);
+}
+
+export function addForwarderVerbs(forwarders: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  addObjectVerbs('mail-forwarder', forwarders, sessionOf, prompt);
+}
+
+export function addMailboxVerbs(mailboxes: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  addObjectVerbs('mailbox', mailboxes, sessionOf, prompt);
   addMailboxTools(mailboxes, sessionOf, prompt);
   mailboxes
     .command('import <site> <source>')
@@ -34,7 +61,6 @@ export function addMail(sites: Command, sessionOf: SessionOf, prompt: Prompt): v
       const session = sessionOf(command);
       await importMail(session, (await siteOf(session, site)).body.id, source);
     });
-  addNoun('mail-forwarder', 'manage forwarders and catch-all addresses');
 }
 
 /** Always waits, because the log of the operation says what was skipped. */

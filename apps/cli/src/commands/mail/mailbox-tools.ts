@@ -36,7 +36,7 @@ const USAGE_COLUMNS: readonly Column<Schemas['MailboxUsageView']>[] = [
   },
 ];
 
-/** Adds `usage`, `erase` and `fetch` to `sites mailboxes`. */
+/** Adds `usage`, `erase` and `fetch` to `mail mailboxes`. */
 export function addMailboxTools(mailboxes: Command, sessionOf: SessionOf, prompt: Prompt): void {
   mailboxes
     .command('usage <site>')

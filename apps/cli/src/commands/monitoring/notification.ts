@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import { asChange, changeQuery, idempotent, reportStoredChange, type ChangeOptions } from '../../change.js';
+import { asChange, changeQuery, idempotent, reportSaved, type ChangeOptions } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { commaList } from '../../options.js';
@@ -35,7 +35,7 @@ export function addNotification(alarms: Command, sessionOf: SessionOf, prompt: P
     const { etag } = unwrap(await session.api.GET('/api/v1/alarms/notification'));
     const params = { header: { 'If-Match': etag }, query: changeQuery(options) };
     const answer = await session.api.PATCH('/api/v1/alarms/notification', { params, body: { spec } });
-    reportStoredChange(session, unwrap(answer).body, options);
+    reportSaved(session, unwrap(answer).body, options, 'the notification settings');
   };
 
   noun

@@ -1,6 +1,13 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import { asChange, changeQuery, idempotent, reportStoredChange, type ChangeOptions } from '../../change.js';
+import {
+  asChange,
+  changeQuery,
+  idempotent,
+  reportSaved,
+  reportStoredChange,
+  type ChangeOptions,
+} from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { OperationFailed, UsageError } from '../../exit-codes.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
@@ -70,7 +77,7 @@ export function addWebhooks(program: Command, sessionOf: SessionOf): void {
         params: { path, header: { 'If-Match': etag }, query: changeQuery(options) },
         body: { spec: specOf(options) },
       });
-      reportStoredChange(session, unwrap(answer).body, options);
+      reportSaved(session, unwrap(answer).body, options, `the webhook ${name}`);
     });
 
   asChange(noun.command('rotate <name>'))
@@ -115,7 +122,7 @@ function addReadCommands(noun: Command, sessionOf: SessionOf): void {
     .action(async (name: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
       const params = { path: { id: await webhookId(session, name) } };
-      session.printer.object(unwrap(await session.api.GET('/api/v1/webhooks/{id}', { params })).body);
+      session.printer.show(unwrap(await session.api.GET('/api/v1/webhooks/{id}', { params })).body);
     });
 
   noun

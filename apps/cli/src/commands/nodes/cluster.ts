@@ -20,7 +20,7 @@ export function addCluster(program: Command, sessionOf: SessionOf): void {
     .description('show the cluster')
     .action(async (_options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object(unwrap(await session.api.GET('/api/v1/cluster')).body);
+      session.printer.show(unwrap(await session.api.GET('/api/v1/cluster')).body);
     });
 
   noun

@@ -96,7 +96,7 @@ export function addNodes(program: Command, sessionOf: SessionOf): void {
     .description('show a node')
     .action(async (name: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object((await nodeOf(session, name)).body);
+      session.printer.show((await nodeOf(session, name)).body);
     });
 
   asJoin(noun.command('test [join-key]'))

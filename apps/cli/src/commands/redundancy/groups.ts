@@ -82,7 +82,7 @@ export function addRedundancyGroups(program: Command, sessionOf: SessionOf): voi
     .description('show a group with its preflight checks')
     .action(async (name: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object((await groupOf(session, name)).body);
+      session.printer.show((await groupOf(session, name)).body);
     });
 
   withGroupOptions(withIdentityOptions(asControlledChange(noun.command('add <name>'))))

@@ -12,19 +12,13 @@ import type { Session } from '../../session.js';
 import { readText } from '../../text-file.js';
 import { addSiteWithExtras, type WordpressOptions } from './add-with-extras.js';
 import { addCronJobs } from './cron/cron-jobs.js';
-import { addDatabases } from '../databases/databases.js';
 import { siteOf, sitesPage, type SiteState } from './lookup/find-site.js';
 import { addHtaccess } from './htaccess/htaccess.js';
 import { addHttps } from '../https/https.js';
 import { addCompare } from '../site-imports/compare/compare.js';
 import { addImports } from '../site-imports/imports.js';
 import { addLogs } from './logs/logs.js';
-import { addDns } from '../dns/dns.js';
-import { addMailRelays } from '../mail/mail-relays.js';
-import { addMailServices } from '../mail/mail-services.js';
-import { addMail } from '../mail/mail.js';
 import { addMoves } from '../storage/moves.js';
-import { addSiteBackups } from './backups/site-backups.js';
 import { addCaches } from './php/caches.js';
 import { type PhpOptions, phpSpecOf, withPhpFlags } from './php/site-php.js';
 import { addRequestRules, type RequestOptions, requestSpecOf, withRequestFlags } from './requests/requests.js';
@@ -33,6 +27,7 @@ import { addUploadAccounts } from './uploads/upload-accounts.js';
 import { addVerify } from './verify.js';
 import { byteSize, sizeText } from '../../output/sizes.js';
 import { addWordpress } from './wordpress/wordpress.js';
+import { showSite } from './show-site.js';
 import { listPublicAddresses } from './site-addresses.js';
 
 type Site = Schemas['SiteView'];
@@ -73,7 +68,7 @@ interface SiteOptions extends ControlledOptions, PhpOptions, RequestOptions, Wor
 }
 
 /** Adds `sites list | show | add | update | suspend | resume | remove | restore | purge | move | import | verify`. */
-export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
+export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt): Command {
   const noun = program.command('sites').alias('site').description('manage hosted web sites');
 
   asList(noun.command('list'))
@@ -86,13 +81,14 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
 
   noun
     .command('show <site>')
-    .description('show a site, given by name or domain, and the nodes that serve it')
+    .description('show a site, given by name or domain, with its databases, logins and backups')
     .action(async (name: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object((await siteOf(session, name)).body);
+      await showSite(session, (await siteOf(session, name)).body);
     });
 
-  asControlledChange(withPhpFlags(withRequestFlags(asSite(noun.command('add <domain...>')))))
+  const add = noun
+    .command('add <domain...>')
     .description('create a site with these domains')
     .option('--user <name>', "login name of the site's user (default: derived from the domain)")
     .option('--store <name>', "the store for the site's files")
@@ -102,25 +98,28 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
       '--with-wordpress <archive>',
       "also create a database, and install WordPress from an app server's import directory",
     )
-    .option('--admin-email <address>', 'mail address of the admin of WordPress')
-    .action(async (domains: string[], options: SiteOptions, command: Command) => {
-      const session = sessionOf(command);
-      const { user, store } = options;
-      const spec = { ...specOf(options), domains, ...(store === undefined ? {} : { store }) };
-      const body = { ...(user === undefined ? {} : { name: user }), spec };
-      const {
-        withDatabase: hasDatabase = options.withWordpress !== undefined,
-        withUploadAccount: hasUploadAccount = false,
-      } = options;
-      if (hasDatabase || hasUploadAccount)
-        return addSiteWithExtras(session, body, { hasDatabase, hasUploadAccount }, options);
-      const params = { header: idempotent(), query: controlledQuery(options) };
-      await reportChange(session, unwrap(await session.api.POST('/api/v1/sites', { params, body })).body, options);
-    });
+    .option('--admin-email <address>', 'mail address of the admin of WordPress');
+  withSiteFlags(add).action(async (domains: string[], options: SiteOptions, command: Command) => {
+    const session = sessionOf(command);
+    const { user, store } = options;
+    const spec = { ...specOf(options), domains, ...(store === undefined ? {} : { store }) };
+    const body = { ...(user === undefined ? {} : { name: user }), spec };
+    const {
+      withDatabase: hasDatabase = options.withWordpress !== undefined,
+      withUploadAccount: hasUploadAccount = false,
+    } = options;
+    if (hasDatabase || hasUploadAccount)
+      return addSiteWithExtras(session, body, { hasDatabase, hasUploadAccount }, options);
+    const params = { header: idempotent(), query: controlledQuery(options) };
+    await reportChange(session, unwrap(await session.api.POST('/api/v1/sites', { params, body })).body, options);
+  });
 
-  asControlledChange(withPhpFlags(withRequestFlags(asSite(noun.command('update <site>')))))
+  const update = noun
+    .command('update <site>')
     .description('change a site')
-    .option('--domains <domains>', "replace the site's domains with this comma-separated list", commaList)
+    .option('--domains <domains>', "replace the site's domains with this comma-separated list", commaList);
+  withSiteFlags(update)
+    .optionsGroup('HTTPS:')
     .option('--http-only', 'remove the certificate and serve HTTP only')
     .option('--remove-certificate', 'remove the uploaded certificate, so that automatic HTTPS takes over')
     .action(async (name: string, options: SiteOptions, command: Command) => {
@@ -186,54 +185,59 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
       await reportChange(session, unwrap(answer).body, options);
     });
 
-  addHttps(noun, sessionOf);
-  addMoves(noun, sessionOf);
-  addImports(noun, sessionOf);
-  addCompare(noun, sessionOf);
+  noun.commandsGroup('Content and access:');
   addWordpress(noun, sessionOf, prompt);
-  addCaches(noun, sessionOf);
-  addLogs(noun, sessionOf);
-  addHtaccess(noun, sessionOf);
-  addSiteBackups(noun, sessionOf, prompt);
-  addMailRelays(noun, sessionOf, prompt);
-  addVerify(noun, sessionOf);
   addUploadAccounts(noun, sessionOf, prompt);
   addShell(noun, sessionOf);
-  addDatabases(noun, sessionOf, prompt);
   addCronJobs(noun, sessionOf, prompt);
+
+  noun.commandsGroup('Serving:');
+  addHttps(noun, sessionOf);
   addRequestRules(noun, sessionOf, prompt);
-  addDns(noun, sessionOf, prompt);
-  addMailServices(noun, sessionOf, prompt);
-  addMail(noun, sessionOf, prompt);
+  addCaches(noun, sessionOf);
+
+  noun.commandsGroup('Troubleshooting:');
+  addLogs(noun, sessionOf);
+  addVerify(noun, sessionOf);
+  addHtaccess(noun, sessionOf);
+
+  noun.commandsGroup('Imports and moves:');
+  addImports(noun, sessionOf);
+  addCompare(noun, sessionOf);
+  addMoves(noun, sessionOf);
+  return noun.addHelpText('after', '\nSee also the commands "databases", "mail", "dns" and "backups" of directorate.');
 }
 
-const asSite = (command: Command): Command =>
+/** Adds the flags that `add` and `update` share, in groups. */
+function withSiteFlags(command: Command): Command {
   command
     .option('--account <name>', "the account that owns the site; '' for none")
     .option('--quota <size>', 'disk quota, such as 10G; 0 for no limit', byteSize)
     .option('--files <count>', 'maximum number of files; 0 for no limit', wholeNumber)
     .option('--address <address>', 'the virtual IP on which the site is served')
-    .option('--php', 'enable PHP')
-    .option('--no-php', 'disable PHP')
-    .option(
-      '--keep-files-open',
-      'cache open files for speed; safe only if files are replaced by renaming, as rsync does',
-    )
-    .option('--no-keep-files-open', 'open the file again for every request')
-    .option('--page-cache', 'cache the pages that the application allows to be cached (the default with WordPress)')
-    .option('--no-page-cache', 'run PHP for every page')
     .option('--shell', "allow the site's owner to use SSH and to run commands")
     .option('--no-shell', 'switch the shell off, and end its sessions')
-    .option('--certificate <file>', 'PEM file with the certificate and its chain')
-    .option('--key <file>', 'PEM file with the private key')
-    .option('--redirect', 'redirect HTTP to HTTPS')
+    .option('--description <text>', 'a free-text description')
+    .optionsGroup('HTTPS:')
     .addOption(
       new Option(
         '--automatic-https <mode>',
         'get a certificate by ACME; redirect also sends visitors to HTTPS',
       ).choices(['enabled', 'redirect', 'disabled']),
     )
-    .option('--description <text>', 'a free-text description');
+    .option('--certificate <file>', 'PEM file with the certificate and its chain')
+    .option('--key <file>', 'PEM file with the private key')
+    .option('--redirect', 'redirect HTTP to HTTPS')
+    .optionsGroup('Web server:')
+    .option('--page-cache', 'cache the pages that the application allows to be cached (the default with WordPress)')
+    .option('--no-page-cache', 'run PHP for every page')
+    .option(
+      '--keep-files-open',
+      'cache open files for speed; safe only if files are replaced by renaming, as rsync does',
+    )
+    .option('--no-keep-files-open', 'open the file again for every request');
+  return asControlledChange(withPhpFlags(withRequestFlags(command)).optionsGroup('Applying the change:'));
+}
 
 function specOf(options: SiteOptions): Omit<Schemas['SiteSpecPatch'], 'domains'> {
   const { quota, files, address, php, certificate, key, redirect, description } = options;

@@ -69,7 +69,7 @@ export function addStores(program: Command, sessionOf: SessionOf): void {
     .description('show a store and the nodes that have mounted it')
     .action(async (name: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object((await storeOf(session, name)).body);
+      session.printer.show((await storeOf(session, name)).body);
     });
 
   asControlledChange(noun.command('add <name>'))

@@ -145,7 +145,7 @@ export async function findOnlyService(tx: EntityManager, pointer = '/spec/servic
 
 export const noDatabaseService = (): DomainError =>
   new DomainError('conflict', 'The cluster has no database service yet.', {
-    hint: 'Add one with "directorate database-services add main --node NODE".',
+    hint: 'Add one with "directorate databases services add main --node NODE".',
   });
 
 function judgeDatabase(

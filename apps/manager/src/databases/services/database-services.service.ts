@@ -114,7 +114,7 @@ export class DatabaseServices extends KindObjects<DatabaseServiceEntity, Written
       'conflict',
       `The database service ${name} has the data of removed databases: ${namesIn(kept)}.`,
       {
-        hint: 'Purge them first with "directorate sites databases purge".',
+        hint: 'Purge them first with "directorate databases purge".',
       },
     );
   }

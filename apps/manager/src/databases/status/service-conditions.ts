@@ -66,8 +66,8 @@ export function describeForAdmins({ reason, writer, standby }: ServiceCondition)
 
 /** Returns what an admin can do about a service that no node serves. */
 export function adviseOnOutage({ service: { name }, standby }: ServiceCondition): string {
-  if (standby?.stall === undefined) return `"directorate database-services show ${name}" shows the current state.`;
-  const command = `directorate database-services update ${name} --node ${standby.node} --without-standby --accept-data-loss`;
+  if (standby?.stall === undefined) return `"directorate databases services show ${name}" shows the current state.`;
+  const command = `directorate databases services update ${name} --node ${standby.node} --without-standby --accept-data-loss`;
   return `Fix the cause on ${standby.node}, or bring the last writer back. Do not restart ${standby.node}. To continue without the writes that it has not applied, run "${command}".`;
 }
 

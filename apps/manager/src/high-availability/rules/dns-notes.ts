@@ -98,7 +98,7 @@ export function findNatObstacles({ sites, nameServers, mail }: DnsFacts): string
     ),
     ...listHidden(mail).map(
       (address) =>
-        `${lead(address)} "directorate sites mail-services update NAME --address ${address} --public-address ADDRESS".`,
+        `${lead(address)} "directorate mail services update NAME --address ${address} --public-address ADDRESS".`,
     ),
   ];
 }

@@ -38,7 +38,7 @@ export abstract class NamedByAddress<Row extends SiteObjectEntity> extends SiteO
   protected async assertMayHaveDomain(tx: EntityManager, siteId: string, domain: string): Promise<void> {
     if (await tx.existsBy(SiteObjectEntity, { kind: 'mail-domain', siteId, name: domain })) return;
     throw new DomainError('conflict', `${domain} is not a mail domain of the site.`, {
-      hint: 'An operator can add it on the page of the site, or with "directorate sites mail-domains add".',
+      hint: 'An operator can add it on the page of the site, or with "directorate mail domains add".',
     });
   }
 }

@@ -43,10 +43,10 @@ export class MailServiceWatch extends ReportWatch {
 function toAlarm({ service: { id, name }, holder, reason, queuedCount }: MailCondition): NewAlarm | null {
   const common = { code: CODE, subject: { type: 'mail-service', id, name } } as const;
   if (holder === null) {
-    const hint = '"directorate sites mail-services list" shows the current state.';
+    const hint = '"directorate mail services list" shows the current state.';
     return { ...common, severity: 'error', message: `The mail service ${name} is not available. ${reason}`, hint };
   }
-  const hint = '"directorate sites mail-services queue" shows their senders, and why they wait.';
+  const hint = '"directorate mail queue" shows their senders, and why they wait.';
   const trouble = holder.report?.mailServer?.detail ?? '';
   if (trouble !== '') return { ...common, severity: 'error', message: trouble, hint };
   if ((queuedCount ?? 0) < LONG_QUEUE) return null;

@@ -342,7 +342,7 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       "For two minutes, a secondary name server has not answered, or has not had the cluster's version of a zone.",
     effect: 'Resolvers that ask this secondary get former records, signatures that they refuse, or no answer.',
     steps: [
-      'See what each secondary has with "directorate sites dns-zones secondaries SITE ZONE".',
+      'See what each secondary has with "directorate dns secondaries SITE ZONE".',
       "On the secondary, add the zone with the TSIG key, and list the nodes' own addresses as its primaries.",
       'Force a transfer there, with "rndc retransfer ZONE" for BIND or "knotc zone-retransfer ZONE" for Knot.',
       "If it only does not answer the manager, allow the manager's host to reach its UDP port.",
@@ -362,10 +362,10 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     meaning: 'No node serves a database service, or its writer is running out of free space.',
     effect: 'Without a writer, the sites on this service cannot use their databases. On a full disk, all writes stop.',
     steps: [
-      'Read the reason with "directorate database-services show SERVICE".',
+      'Read the reason with "directorate databases services show SERVICE".',
       'If it names a missing package, install that package on the node. The agent then starts MariaDB.',
       'If MariaDB exits, read mariadb.log in the directory of the service, below /var/lib/directorate-db.',
-      'To free space, purge the data that "directorate sites databases removed" lists.',
+      'To free space, purge the data that "directorate databases removed" lists.',
     ],
   },
   'backup-damage': {
@@ -410,7 +410,7 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     effect:
       'Sites keep working. Planned moves wait for the standby. After a failover, all databases of the service are unavailable until it has caught up.',
     steps: [
-      'See the lag, the database and its site with "directorate database-services show SERVICE".',
+      'See the lag, the database and its site with "directorate databases services show SERVICE".',
       'Let the standby catch up. A restart makes it begin the same statement again.',
       'Ask the owner of the site to give each large table a primary key. Without one, the standby may read the whole table for each changed row.',
       'If the versions differ, upgrade MariaDB on the standby, and reboot that node.',
@@ -421,8 +421,8 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     meaning: 'A database of a site uses more than 90% of its quota, or is over it.',
     effect: 'A database that is over its quota refuses INSERT, UPDATE and CREATE. Reading and deleting still work.',
     steps: [
-      'See the sizes with "directorate sites databases list SITE".',
-      'Raise the quota with "directorate sites databases update SITE DATABASE --quota-megabytes 2048".',
+      'See the sizes with "directorate databases list SITE".',
+      'Raise the quota with "directorate databases update SITE DATABASE --quota 2G".',
       'Or delete rows, and then shrink the file of each table with ALTER TABLE name FORCE.',
     ],
   },
@@ -441,7 +441,7 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     effect: "PHP's mail() fails on that node, so messages such as password resets are lost.",
     steps: [
       'If the alarm says that msmtp is missing, install the package msmtp on the node.',
-      'Otherwise compare "directorate sites mail-relays list" with the settings of your provider, and check that the node can reach that host and port.',
+      'Otherwise compare "directorate mail relays list" with the settings of your provider, and check that the node can reach that host and port.',
       'The alarm clears when a message from each affected node has been sent.',
     ],
   },
@@ -450,9 +450,9 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     effect:
       "While no node runs it, nobody can read or send mail, and PHP's mail() fails. Other servers keep their messages and try again.",
     steps: [
-      'Read the reason with "directorate sites mail-services list". If it names missing packages, install them on that node.',
+      'Read the reason with "directorate mail services list". If it names missing packages, install them on that node.',
       "If another program uses a mail port, stop that program. It is often Debian's own postfix or dovecot service.",
-      'For a long queue, run "directorate sites mail-services queue". If one mailbox sends spam, change its password.',
+      'For a long queue, run "directorate mail queue". If one mailbox sends spam, change its password.',
     ],
   },
   'site-php-version': {

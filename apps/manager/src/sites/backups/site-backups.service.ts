@@ -184,7 +184,7 @@ function assertHasParts(
   { site, holders, backup }: Pick<Order, 'site' | 'holders' | 'backup'>,
 ): void {
   const found = backups.find(({ name }) => name === backup);
-  const hint = `"directorate sites backups list ${site.name}" shows the backups and their contents.`;
+  const hint = `"directorate backups list ${site.name}" shows the backups and their contents.`;
   if (found === undefined)
     throw new DomainError('not-found', `There is no backup ${backup} of ${site.name}.`, { hint });
   const lacking = holders.flatMap(({ store, databases }) =>

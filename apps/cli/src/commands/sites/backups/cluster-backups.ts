@@ -16,6 +16,7 @@ import type { Prompt } from '../../../prompt.js';
 import type { Session } from '../../../session.js';
 import { type DestinationOptions, readDestination, withDestinationOptions } from './destination-options.js';
 import { saveKit } from './kit-file.js';
+import { addScheduleVerbs, addSiteBackupVerbs } from './site-backups.js';
 import { addVerifyBackups } from './verify-backups.js';
 
 type View = Schemas['BackupDestinationView'];
@@ -37,9 +38,8 @@ const COLUMNS: readonly Column<Schemas['BackupCoverageView']>[] = [
 ];
 
 /** Adds `backups`. */
-export function addClusterBackups(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
-  const backups = program.command('backups').description('back up the whole cluster');
-  addDestinationCommands(backups, sessionOf, prompt);
+export function addBackups(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
+  const backups = program.command('backups').description('back up the cluster, and restore sites');
   backups
     .command('status')
     .description('show the destination, and the last backup of the manager and of each store and database service')
@@ -63,6 +63,12 @@ export function addClusterBackups(program: Command, sessionOf: SessionOf, prompt
       runBackups(sessionOf(command), options),
     );
   addVerifyBackups(backups, sessionOf);
+  backups.commandsGroup('One site:');
+  addSiteBackupVerbs(backups, sessionOf);
+  backups.commandsGroup('Destination and schedule:');
+  addDestinationCommands(backups, sessionOf, prompt);
+  const schedules = backups.command('schedules').description('set when backups are made, and how long they are kept');
+  addScheduleVerbs(schedules, sessionOf, prompt);
 }
 
 function addDestinationCommands(backups: Command, sessionOf: SessionOf, prompt: Prompt): void {

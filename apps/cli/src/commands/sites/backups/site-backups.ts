@@ -79,9 +79,8 @@ async function findParams(session: Session, site: string): Promise<SiteParams> {
   return { path: { id: (await siteOf(session, site)).body.id }, header: idempotent() };
 }
 
-/** Adds `sites backups` and `sites backup-schedules`. */
-export function addSiteBackups(sites: Command, sessionOf: SessionOf, prompt: Prompt): void {
-  const backups = sites.command('backups').description('back up and restore the files and databases of a site');
+/** Adds `backups list | files | create | restore`. */
+export function addSiteBackupVerbs(backups: Command, sessionOf: SessionOf): void {
   backups
     .command('list <site>')
     .description("list a site's backups")
@@ -122,10 +121,9 @@ export function addSiteBackups(sites: Command, sessionOf: SessionOf, prompt: Pro
       const answer = await session.api.POST('/api/v1/sites/{id}/backups/restore', request);
       await reportChange(session, unwrap(answer).body, options);
     });
+}
 
+export function addScheduleVerbs(schedules: Command, sessionOf: SessionOf, prompt: Prompt): void {
   const kind = kindOf('backup-schedule');
-  const schedules = sites
-    .command('backup-schedules')
-    .description('set when sites are backed up, and how long backups are kept');
   addKindCommands(schedules, sessionOf, { kind, columns: fieldColumns(kind), flags: fieldFlags(kind, prompt) });
 }

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import type { Schemas } from '#libs/api-client';
 import { duration, wholeNumber } from '../../../options.js';
-import { byteSize } from '../../../output/sizes.js';
+import { megabytes } from '../../../output/sizes.js';
 
 /** Resets a setting. Commander would turn a parser's null into an empty string. */
 const DEFAULT = 'default';
@@ -29,7 +29,6 @@ export interface PhpOptions {
   readonly maxDatabaseConnections?: number;
 }
 
-const megabytes = (text: string): number => Math.ceil(byteSize(text) / 1024 ** 2);
 const orDefault =
   (parse: (text: string) => number) =>
   (text: string): Setting<number> =>
@@ -41,6 +40,9 @@ export const withPhpFlags = (command: Command): Command =>
     .option('--document-root <directory>', 'the directory below html that is served, such as public; . for html')
     .option('--apache', 'serve the site with Apache behind nginx, which applies its .htaccess files')
     .option('--no-apache', 'serve the site with nginx alone')
+    .optionsGroup('PHP:')
+    .option('--php', 'enable PHP')
+    .option('--no-php', 'disable PHP')
     .option('--php-version <version>', 'PHP version, such as 8.2, or "default" for the newest')
     .option('--php-memory <size>', 'memory_limit, such as 256M, or "default"', orDefault(megabytes))
     .option('--php-upload <size>', 'largest upload, such as 512M, or "default"', orDefault(megabytes))
@@ -57,6 +59,7 @@ export const withPhpFlags = (command: Command): Command =>
       'let PHP remember where symbolic links lead, which is faster (the default for new sites)',
     )
     .option('--no-php-link-cache', 'make PHP follow a changed symbolic link without a restart')
+    .optionsGroup('Limits:')
     .option('--max-memory <size>', 'memory of PHP and cron jobs on each node, such as 1G', megabytes)
     .option('--max-cpu <percent>', 'CPU time on each node; 100 is one core, 0 is no limit', wholeNumber)
     .option('--max-processes <count>', 'processes on each node', wholeNumber)

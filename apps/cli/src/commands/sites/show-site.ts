@@ -1,0 +1,124 @@
+import { domainToUnicode } from 'node:url';
+import { ApiProblem, type NamedObject, type Schemas } from '#libs/api-client';
+import { kindOf, type ListedKind } from '#libs/kinds';
+import { KindRequests } from '../../kinds/kind-requests.js';
+import { megabytesText, sizeText } from '../../output/sizes.js';
+import { renderRows, type Row } from '../../output/summary.js';
+import type { Session } from '../../session.js';
+import { listPublicAddresses } from './site-addresses.js';
+
+type Site = Schemas['SiteView'];
+
+/** Prints a summary of a site with its databases, logins, mail and backups, or the site itself in other formats. */
+export async function showSite(session: Session, site: Site): Promise<void> {
+  if (!session.printer.isBrief) {
+    session.printer.object(site);
+    return;
+  }
+  const { name, spec, status } = site;
+  const { pageCache, backup } = status;
+  const rows: Row[] = [
+    ['Site', name],
+    ['Domains', spec.domains.map((domain) => domainToUnicode(domain) || domain)],
+    ['Description', spec.description],
+    ['Account', spec.account],
+    ['State', `${spec.state === 'active' ? status.state : spec.state}: ${status.reason}`],
+    ['Address', listPublicAddresses(site)],
+    ['HTTPS', describeHttps(site)],
+    ['Disk', describeUsage(status.usedBytes, spec.quotaBytes)],
+    ['Store', status.move === null ? spec.store : `${spec.store}, moving to ${status.move.store}`],
+    ['Document root', spec.documentRoot === '' ? 'html' : `html/${spec.documentRoot}`],
+    ['PHP', spec.php ? describePhp(site) : 'off'],
+    ['Page cache', [pageCache.state, ...(pageCache.hitPercent === null ? [] : [`${pageCache.hitPercent} % hits`])]],
+    ...(await listBelongings(session, name)),
+    ['File backup', describeBackup(backup.files)],
+    ['Database backup', backup.databases && describeBackup(backup.databases)],
+    ['Served by', status.nodes.filter(({ state }) => state === 'serving').map((node) => node.name)],
+    ...listWarnings(site).map((text): Row => ['Warning', text]),
+  ];
+  session.printer.summary(site, renderRows(rows));
+}
+
+async function listBelongings(session: Session, site: string): Promise<Row[]> {
+  const listRows = async <Item extends NamedObject>(
+    label: string,
+    kind: ListedKind,
+    describe: (item: Item) => string,
+  ): Promise<Row[]> => {
+    try {
+      const { items } = await new KindRequests<Item>(session, kind, site).list({});
+      return items.length === 0 ? [[label, 'none']] : items.map((item, at) => [at === 0 ? label : '', describe(item)]);
+    } catch (error) {
+      // A token that may read sites may lack the scope of this kind.
+      if (error instanceof ApiProblem) return [[label, `unknown: ${error.message}`]];
+      throw error;
+    }
+  };
+  const rows = await Promise.all([
+    listRows<Schemas['DatabaseView']>(
+      'Databases',
+      kindOf('database'),
+      ({ name, spec, status }) =>
+        `${name}: ${status.state}, ${describeUsage(status.sizeBytes, spec.quotaMegabytes * 2 ** 20)}`,
+    ),
+    listRows<Schemas['UploadAccountView']>(
+      'SFTP',
+      kindOf('upload-account'),
+      ({ status }) => `${status.login} at ${status.address}, port ${status.port}`,
+    ),
+    listRows<Schemas['MailDomainView']>(
+      'Mail',
+      kindOf('mail-domain'),
+      ({ name, status }) => `${name}: ${status.state}`,
+    ),
+    listRows<Schemas['DnsZoneView']>('DNS', kindOf('dns-zone'), ({ name, status }) => `${name}: ${status.state}`),
+  ]);
+  return rows.flat();
+}
+
+function describeUsage(usedBytes: number | null, quotaBytes: number): string {
+  const quota = quotaBytes === 0 ? 'no quota' : `quota ${sizeText(quotaBytes)}`;
+  return usedBytes === null ? quota : `${sizeText(usedBytes)} used, ${quota}`;
+}
+
+function describeHttps({ status: { certificate, automaticHttps } }: Site): string {
+  const { state, reason } = automaticHttps;
+  if (certificate === null) return `${state}: ${reason}`;
+  const validity = `certificate of ${certificate.issuer}, valid until ${certificate.expiresAt}`;
+  return state === 'off' || state === 'secured' ? validity : `${validity}. ${reason}`;
+}
+
+function describePhp({ spec, status }: Site): string[] {
+  const { version, memoryLimitMegabytes: memory = null, uploadLimitMegabytes: upload = null } = spec.phpSettings;
+  return [
+    version ?? (status.php.versions.join(' and ') || 'on'),
+    ...(memory === null ? [] : [`memory_limit ${megabytesText(memory)}`]),
+    ...(upload === null ? [] : [`uploads up to ${megabytesText(upload)}`]),
+    ...(spec.usesApache ? ['with Apache'] : []),
+  ];
+}
+
+function describeBackup({
+  backedUpAt,
+  verifiedAt,
+  hasFailedVerification,
+}: Site['status']['backup']['files']): string[] {
+  return [
+    backedUpAt ?? 'none',
+    ...(verifiedAt === null ? [] : [`verified at ${verifiedAt}`]),
+    ...(hasFailedVerification ? ['the last verification failed'] : []),
+  ];
+}
+
+function listWarnings({ status: { nodes, php, forecast, pageCache } }: Site): string[] {
+  return [
+    ...nodes
+      .filter(({ state }) => state !== 'serving' && state !== 'suspended')
+      .map(({ name, reason }) => (reason.startsWith(name) ? reason : `${name}: ${reason}`)),
+    ...php.limitHits.map(({ node, limit, at }) => `${node}: the limit ${limit} was reached at ${at}`),
+    ...php.unenforcedOn.map(({ node, reason }) => `${node} does not enforce the limits: ${reason}`),
+    ...php.unsandboxedOn.map(({ node, reason }) => `${node} has no sandbox: ${reason}`),
+    ...(pageCache.state === 'partial' || pageCache.state === 'unused' ? [pageCache.reason] : []),
+    ...(forecast === null ? [] : [forecast.text]),
+  ];
+}

@@ -1,0 +1,24 @@
+import { InvalidArgumentError, Option } from 'commander';
+import type { Field } from '#libs/kinds';
+import { megabytes, megabytesText } from '../output/sizes.js';
+
+type IntegerField = Extract<Field, { type: 'integer' }>;
+
+/** The API counts such a field in MiB. The command line reads and prints it like every other size. */
+export const isSizeField = (name: string): boolean => name.endsWith('Megabytes');
+
+/** Creates `--quota <size>` as the successor of `--quota-megabytes <number>`, which stays as a hidden flag. */
+export function createSizeOptions(former: Option, field: IntegerField): Option[] {
+  const flags = former.flags.replace('-megabytes <number', ' <size');
+  const option = new Option(flags, former.description.replace(' in MiB', ', such as 2G,'));
+  return [option.argParser((text) => parseSize(text, field)).conflicts(former.attributeName()), former.hideHelp()];
+}
+
+function parseSize(text: string, { min, max, nullMeans }: IntegerField): number | string {
+  if (text === nullMeans) return text;
+  const size = megabytes(text);
+  // Whoever types 2048 means MiB and not bytes, and would get a mailbox that is full at once.
+  if (size > 0 && /\d$/.test(text)) throw new InvalidArgumentError(`Add a unit, such as ${text}M or ${text}G.`);
+  if (size >= min && size <= max) return size;
+  throw new InvalidArgumentError(`Expected a size from ${megabytesText(min)} to ${megabytesText(max)}.`);
+}
