@@ -14,6 +14,7 @@ import { NodesModule } from './nodes/core/nodes.module.js';
 import { ObservationsModule } from './fleet/observations/observations.module.js';
 import { StatisticsApiModule } from './fleet/statistics/statistics-api.module.js';
 import { WebhooksModule } from './monitoring/webhooks/webhooks.module.js';
+import { HealthSummaryModule } from './monitoring/summary/summary.module.js';
 
 /** Everything about the nodes: their records, the configuration documents that they are sent, and their reports. */
 @Module({
@@ -25,6 +26,7 @@ import { WebhooksModule } from './monitoring/webhooks/webhooks.module.js';
     AlarmsApiModule,
     FollowUpsModule,
     HealthModule,
+    HealthSummaryModule,
     SizingModule,
     NodesModule,
     MaintenanceModule,

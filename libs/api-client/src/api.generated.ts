@@ -5517,6 +5517,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/health/summary": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows what visitors and other clients get, what has a spare, and the figures of the dashboard. */
+        get: operations["healthSummary.get"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/sizing": {
         parameters: {
             query?: never;
@@ -7614,6 +7631,30 @@ export interface components {
             /** @description Summed over all directors. */
             totals: components["schemas"]["TrafficTotals"];
         };
+        /**
+         * @description `partial`: only some requests succeed. `starting`: it is new or was just changed. `waiting`: it does not work until
+         *     another node has taken over. `unknown`: a recent report is missing. `off`: it was turned off on purpose.
+         * @enum {string}
+         */
+        AvailabilityState: "down" | "waiting" | "unknown" | "partial" | "starting" | "working" | "off";
+        /**
+         * @description `ready`: another node would take over now. `lost`: a spare is set up, but could not. `none`: none is set up.
+         * @enum {string}
+         */
+        SpareState: "lost" | "none" | "unknown" | "ready";
+        ClientAvailabilityView: {
+            /**
+             * @description `partial`: only some requests succeed. `starting`: it is new or was just changed. `waiting`: it does not work until
+             *     another node has taken over. `unknown`: a recent report is missing. `off`: it was turned off on purpose.
+             */
+            state: components["schemas"]["AvailabilityState"];
+            /** @description `ready`: another node would take over now. `lost`: a spare is set up, but could not. `none`: none is set up. */
+            spare: components["schemas"]["SpareState"];
+            /** @description Empty while it works. */
+            reason: string;
+            /** @description Empty while a spare is ready. */
+            spareReason: string;
+        };
         ServerCounts: {
             total: number;
             up: number;
@@ -7637,6 +7678,7 @@ export interface components {
             directors: components["schemas"]["DirectorStatusView"][];
             /** @description The current traffic, summed over all directors. Null if no director reports it. */
             traffic: components["schemas"]["TrafficView"] | null;
+            availability: components["schemas"]["ClientAvailabilityView"];
             /** @description While a change is being applied: what is still missing. `reason` says the same after an introduction. */
             pending?: string;
             /** @description The director whose report this status is based on. Null if the cluster has no director. */
@@ -8344,6 +8386,7 @@ export interface components {
             mounts: components["schemas"]["StoreMountView"][];
             /** @description The number of sites on the store, including archived ones. */
             sites: number;
+            availability: components["schemas"]["ClientAvailabilityView"];
             reason: string;
         };
         StoreView: {
@@ -8765,6 +8808,24 @@ export interface components {
              */
             until: string | null;
         };
+        SiteAvailabilityView: {
+            /**
+             * @description `partial`: only some requests succeed. `starting`: it is new or was just changed. `waiting`: it does not work until
+             *     another node has taken over. `unknown`: a recent report is missing. `off`: it was turned off on purpose.
+             */
+            state: components["schemas"]["AvailabilityState"];
+            /** @description `ready`: another node would take over now. `lost`: a spare is set up, but could not. `none`: none is set up. */
+            spare: components["schemas"]["SpareState"];
+            /**
+             * @description What keeps the site from working. Null if the site works or is off.
+             * @enum {string|null}
+             */
+            cause: "store" | "servers" | "address" | "database" | null;
+            /** @description Empty while it works. */
+            reason: string;
+            /** @description Empty while a spare is ready. */
+            spareReason: string;
+        };
         /** @enum {string} */
         SiteLimitName: "memoryMegabytes" | "cpuPercent" | "processes" | "phpWorkers" | "mailsPerHour";
         LimitHitView: {
@@ -8931,6 +8992,8 @@ export interface components {
             move: components["schemas"]["SiteMoveView"] | null;
             /** @description Copies on previous stores, which are kept so that moving back is quick. */
             copies: components["schemas"]["SiteCopyView"][];
+            /** @description What visitors get. Unlike `state`, this includes the site's address, store and database. */
+            availability: components["schemas"]["SiteAvailabilityView"];
             reason: string;
             php: components["schemas"]["SitePhpStatusView"];
             pageCache: components["schemas"]["PageCacheStatusView"];
@@ -8978,7 +9041,7 @@ export interface components {
             updatedAt: string;
         };
         /** @enum {string} */
-        SiteSelection: "unhealthy" | "moved";
+        SiteSelection: "unhealthy" | "moved" | "unavailable";
         SiteCertificateSpec: {
             /**
              * @description The certificate chain in PEM format: the site's certificate first, then the intermediate certificates.
@@ -9781,6 +9844,9 @@ export interface components {
             tags?: string[];
             spec?: components["schemas"]["TrustedProxySpec"];
         };
+        DnsServiceStatusView: {
+            availability: components["schemas"]["ClientAvailabilityView"];
+        };
         DnsServiceView: {
             /**
              * @description ULID
@@ -9801,6 +9867,7 @@ export interface components {
              */
             tags: string[];
             spec: components["schemas"]["DnsService"];
+            status: components["schemas"]["DnsServiceStatusView"];
             /** Format: date-time */
             createdAt: string;
             /** Format: date-time */
@@ -10943,6 +11010,7 @@ export interface components {
             sizeBytes: number | null;
             /** @description The free space on the writer. Null for an external server. */
             freeBytes: number | null;
+            availability: components["schemas"]["ClientAvailabilityView"];
             /** @description Empty while the service is up. */
             reason: string;
             /** @description The names of the service's nodes. */
@@ -11525,6 +11593,7 @@ export interface components {
             queuedCount: number | null;
             /** @description Until a CA has issued a certificate, the service uses a self-signed one. */
             certificate: components["schemas"]["HttpsStatusView"];
+            availability: components["schemas"]["ClientAvailabilityView"];
             /** @description The address to which the host name must resolve, and which needs the reverse DNS entry. */
             publicAddress: string;
             /** @description Empty while the service is up. */
@@ -15442,6 +15511,94 @@ export interface components {
             nodes: components["schemas"]["TallyView"];
             /** @description Enabled virtual services by state. */
             virtualServices: components["schemas"]["ServiceTallyView"];
+        };
+        AvailabilityCountsView: {
+            /** @description The worst state. */
+            state: components["schemas"]["AvailabilityState"];
+            /** @description Without those that are off. */
+            total: number;
+            working: number;
+            off: number;
+            spareReady: number;
+            spareLost: number;
+            spareUnknown: number;
+        };
+        AffectedSiteView: {
+            /** @example shop.example */
+            title: string;
+            id: string;
+        };
+        SiteProblemView: {
+            state: components["schemas"]["AvailabilityState"];
+            /** @enum {string} */
+            cause: "store" | "servers" | "address" | "database";
+            count: number;
+            /** @example 1 waits for its database */
+            text: string;
+            /** @description The first five. */
+            sites: components["schemas"]["AffectedSiteView"][];
+        };
+        SummaryResourceView: {
+            /** @enum {string} */
+            kind: "store" | "database-service" | "mail-service" | "dns-service" | "sms";
+            id: string;
+            name: string;
+            availability: components["schemas"]["ClientAvailabilityView"];
+            /** @description The nodes that are set up to run it. Empty for an external server. */
+            nodeIds: string[];
+            /** @description The nodes that report that they run it now. */
+            activeNodeIds: string[];
+            /** @description The writer role with which it moves. */
+            roleId: string | null;
+        };
+        CertificateCountsView: {
+            /** @description The active sites that have a certificate, or wait for one from an enabled CA. */
+            total: number;
+            valid: number;
+            /** @description Valid certificates with less than 14 days and less than a quarter of their lifetime left. */
+            expiring: number;
+            expired: number;
+        };
+        SiteBackupCountsView: {
+            total: number;
+            /** @description The sites whose files and databases were backed up in the last two days. */
+            recent: number;
+            /** @description The other sites, if they are more than two days old. */
+            overdue: number;
+            /** @description The sites whose last test restore failed. */
+            damaged: number;
+            /**
+             * Format: date-time
+             * @description The time of the newest backup.
+             */
+            lastAt: string | null;
+        };
+        FullestStoreView: {
+            /** Format: int64 */
+            totalBytes: number;
+            /** Format: int64 */
+            freeBytes: number;
+            name: string;
+        };
+        HealthSummaryView: {
+            /** @description The worst state of the sites, the virtual services, mail, DNS and SMS. `off` if the cluster serves nothing. */
+            state: components["schemas"]["AvailabilityState"];
+            /** @example 39 of 40 sites work; 1 waits for its database */
+            headline: string;
+            sites: components["schemas"]["AvailabilityCountsView"] | null;
+            /** @description Worst first. */
+            siteProblems: components["schemas"]["SiteProblemView"][];
+            virtualServices: components["schemas"]["AvailabilityCountsView"] | null;
+            databaseServices: components["schemas"]["AvailabilityCountsView"] | null;
+            stores: components["schemas"]["AvailabilityCountsView"] | null;
+            /** @description The stores, the database services, and mail, DNS and SMS. */
+            resources: components["schemas"]["SummaryResourceView"][];
+            /** @description Up to 30 seconds old. */
+            certificates: components["schemas"]["CertificateCountsView"] | null;
+            /** @description Up to 30 seconds old. */
+            siteBackups: components["schemas"]["SiteBackupCountsView"] | null;
+            /** @description Of the stores whose size was reported recently. */
+            fullestStore: components["schemas"]["FullestStoreView"] | null;
         };
         /** @enum {string} */
         SizingSeverity: "info" | "warning";
@@ -25043,7 +25200,10 @@ export interface operations {
                 limit?: number;
                 /** @description Lists only sites in this state. If absent, all sites except archived ones are listed. */
                 state?: components["schemas"]["SiteState"];
-                /** @description `unhealthy` lists active sites that are not up. `moved` lists sites that are moving or have a copy from a move. */
+                /**
+                 * @description `unhealthy` lists active sites that are not up, and `unavailable` those whose availability is not `working`. `moved`
+                 *     lists sites that are moving or have a copy from a move.
+                 */
                 only?: components["schemas"]["SiteSelection"];
                 /** @description Leaves `spec.certificate.chain` empty, which makes the list much shorter. */
                 brief?: boolean;
@@ -51595,6 +51755,40 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["HealthView"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "healthSummary.get": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HealthSummaryView"];
                 };
             };
             401: components["responses"]["Unauthenticated"];

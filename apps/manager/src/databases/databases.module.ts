@@ -34,6 +34,7 @@ import { SiteDumps } from './site-dumps/site-dumps.service.js';
 import { DatabaseMeasures } from './status/database-measures.js';
 import { DatabaseWatch } from './status/database-watch.js';
 import { ServiceConditions } from './status/service-conditions.js';
+import { SiteAvailabilities } from '../sites/core/site-availabilities.js';
 
 /** MariaDB for sites: the database services, and the databases and users that sites own. */
 @Module({
@@ -73,7 +74,15 @@ import { ServiceConditions } from './status/service-conditions.js';
   exports: [DatabaseMeasures, Databases, DatabaseServices, DatabaseUsers, ServiceConditions],
 })
 export class SiteDatabasesModule {
-  constructor(view: ClusterViewReader, snapshots: SiteSnapshots, roles: RoleSources, accounts: SiteAccounts) {
+  constructor(
+    view: ClusterViewReader,
+    snapshots: SiteSnapshots,
+    roles: RoleSources,
+    accounts: SiteAccounts,
+    sites: SiteAvailabilities,
+    conditions: ServiceConditions,
+  ) {
+    sites.registerDatabases(() => conditions.read());
     view.contributeSections((tx, context) => readDatabaseSections(tx, context, accounts));
     view.contributeSteps(DATABASE_STEPS);
     snapshots.contribute({ table: 'site_object', read: readSiteServices });

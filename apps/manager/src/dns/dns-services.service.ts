@@ -25,6 +25,8 @@ import { parseSecondary } from './dns-sections.js';
 import { DnsServiceEntity, type DnsServiceSpec } from './dns-service.entity.js';
 import { readAddressBook } from '../load-balancing/addresses/address-book.js';
 import { listNameServerAddresses } from './dns-zone.js';
+import { DnsAvailability } from './dns-availability.js';
+import { DnsServiceStatusView } from './dns-service.dto.js';
 
 const ADDRESSES_MAX = 4;
 const NAME_SERVERS_MAX = 13;
@@ -42,7 +44,7 @@ const rules = {
 
 export const dnsServiceApi: KindApi = {
   kind,
-  bodies: kindBodies(kind, fieldSchemas(kind, rules)),
+  bodies: kindBodies(kind, { ...fieldSchemas(kind, rules), status: DnsServiceStatusView }),
   refusals: ['conflict'],
   summaries: { create: 'Makes the nodes with the role dns answer for the zones of sites, and balances their port 53.' },
 };
@@ -53,8 +55,15 @@ export class DnsServices extends KindObjects<DnsServiceEntity, Partial<DnsServic
   constructor(
     services: KindServices,
     private readonly balancing: DnsBalancing,
+    private readonly availability: DnsAvailability,
   ) {
     super(services, dnsServiceApi, { entity: DnsServiceEntity, lock: 'hosting' });
+  }
+
+  override async views(rows: readonly DnsServiceEntity[]): Promise<object[]> {
+    const views = await super.views(rows);
+    const availabilities = await Promise.all(rows.map((row) => this.availability.read(row)));
+    return views.map((view, index) => ({ ...view, status: { availability: availabilities[index] } }));
   }
 
   override async hint({ spec }: DnsServiceEntity): Promise<string> {

@@ -24,6 +24,7 @@ import { SecondaryChecks } from './secondary-checks.js';
 import { SecondaryWatch } from './secondary-watch.js';
 import { ZoneImports } from './zone-imports.js';
 import { ZoneStatuses } from './zone-statuses.js';
+import { DnsAvailability } from './dns-availability.js';
 
 /** Authoritative DNS for the domains of sites. */
 @Module({
@@ -44,6 +45,7 @@ import { ZoneStatuses } from './zone-statuses.js';
     DnsZoneToolsController,
   ],
   providers: [
+    DnsAvailability,
     DnsBalancing,
     DnsSections,
     DnsServices,
@@ -55,7 +57,7 @@ import { ZoneStatuses } from './zone-statuses.js';
     ZoneImports,
     ZoneStatuses,
   ],
-  exports: [DnsServices, DnsZones, ZoneImports],
+  exports: [DnsAvailability, DnsServices, DnsZones, ZoneImports],
 })
 export class DnsModule {
   constructor(view: ClusterViewReader, sections: DnsSections) {

@@ -52,10 +52,14 @@ import { SuspensionGuard } from './objects/suspension.guard.js';
 import { PoolGate } from './rolling/pool-gate.js';
 import { RollWatch } from './rolling/roll-watch.js';
 import { RollingNodes } from './rolling/rolling-nodes.js';
+import { AvailabilityModule } from '../fleet/availability/availability.module.js';
+import { Entrances } from './core/entrances.js';
+import { SiteAvailabilities } from './core/site-availabilities.js';
 
 /** Sites, with their PHP settings, logs and rolling changes. */
 @Module({
   imports: [
+    AvailabilityModule,
     DatabaseModule,
     MachineStatesModule,
     OutboxModule,
@@ -75,6 +79,9 @@ import { RollingNodes } from './rolling/rolling-nodes.js';
   ],
   controllers: [SitesController, HtaccessController, SiteLogsController, SiteCachesController],
   exports: [
+    AvailabilityModule,
+    Entrances,
+    SiteAvailabilities,
     HostingMeasures,
     ReportsModule,
     SiteHistory,
@@ -87,6 +94,8 @@ import { RollingNodes } from './rolling/rolling-nodes.js';
   providers: [
     { provide: APP_GUARD, useClass: SuspensionGuard },
     AddressPairs,
+    Entrances,
+    SiteAvailabilities,
     HtaccessChecks,
     SiteLogs,
     TrafficCollector,

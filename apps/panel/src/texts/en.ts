@@ -2,6 +2,7 @@ import { access } from './en/access.js';
 import { accounts } from './en/accounts.js';
 import { activity } from './en/activity.js';
 import { advice } from './en/advice.js';
+import { availability } from './en/availability.js';
 import { changes } from './en/changes.js';
 import { clustering } from './en/clustering.js';
 import { clusterPages } from './en/cluster-pages.js';
@@ -57,6 +58,7 @@ export const en = {
   ...accounts,
   ...activity,
   ...advice,
+  availability,
   ...changes,
   ...clustering,
   ...clusterPages,

@@ -7,6 +7,7 @@ import { kindBodies } from '../../changes/kinds/kind-bodies.js';
 import { hiddenSecret, writtenSecret } from '../../platform/schemas/written.js';
 import { SERVICE_STATES } from '../status/service-conditions.js';
 import { DatabaseStandbyView } from '../status/standby.dto.js';
+import { ClientAvailabilityView } from '../../fleet/availability/availability.dto.js';
 
 const fields = {
   nodeId: id.describe('The node that runs MariaDB, or that manages the external server. Required for a new service.'),
@@ -62,6 +63,8 @@ const shown = z.strictObject({
 export type WrittenService = z.input<typeof written>;
 
 export class DatabaseServiceStatusView {
+  availability!: ClientAvailabilityView;
+
   /** `degraded`: the writer of a pair works, but its standby could not take over, is behind, or has an older MariaDB. */
   @ApiProperty({ enum: SERVICE_STATES, enumName: 'DatabaseServiceState' })
   state!: (typeof SERVICE_STATES)[number];

@@ -27,6 +27,7 @@ import { toStandbyView } from '../status/standby.dto.js';
 import { databaseServiceApi, type DatabaseServiceStatusView, type WrittenService } from './database-service.dto.js';
 import { startAloneOn } from './lost-service.js';
 import { findServiceFaults, type Surroundings } from './service-faults.js';
+import type { WithAvailability } from '../../fleet/availability/availability.js';
 
 const DEFAULTS = { nodeId: '', standbyNodeId: null, address: null, memoryMegabytes: 256 };
 const EXTERNAL_PORT = 3306;
@@ -132,12 +133,13 @@ export class DatabaseServices extends KindObjects<DatabaseServiceEntity, Written
   }
 }
 
-function toStatusView(condition: ServiceCondition): DatabaseServiceStatusView {
+function toStatusView(condition: WithAvailability<ServiceCondition>): DatabaseServiceStatusView {
   const { state, nodes, writer, sizes } = condition;
   const standby = toStandbyView(condition);
   return {
     state,
     reason: describeForAdmins(condition),
+    availability: condition.availability,
     nodes: [...nodes],
     writer: writer?.node.name ?? null,
     version: writer?.server.version ?? null,

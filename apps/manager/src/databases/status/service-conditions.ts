@@ -10,6 +10,10 @@ import { findSilentHolder, type ReportingNode, Reports } from '../../fleet/node-
 import { Transactor } from '../../platform/database/transactor.js';
 import { readClaims } from '../model/claims.js';
 import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
+import { RoleSpares } from '../../fleet/availability/role-spares.js';
+import { Clock } from '../../platform/config/clock.js';
+import { judgeDatabaseAvailability } from './database-availability.js';
+import type { WithAvailability } from '../../fleet/availability/availability.js';
 
 export const SERVICE_STATES = ['up', 'degraded', 'starting', 'down', 'unknown'] as const;
 
@@ -46,16 +50,25 @@ export class ServiceConditions {
   constructor(
     private readonly transactor: Transactor,
     private readonly reports: Reports,
+    private readonly roles: RoleSpares,
+    private readonly clock: Clock,
   ) {}
 
   /** Returns the condition of these services, or of all, by service id. */
-  async read(services?: readonly DatabaseServiceEntity[]): Promise<Map<string, ServiceCondition>> {
+  async read(services?: readonly DatabaseServiceEntity[]): Promise<Map<string, WithAvailability<ServiceCondition>>> {
     const all = services ?? (await readDatabaseServices(this.transactor.reader));
     const nodes = all.length === 0 ? [] : await this.reports.readAll();
     const isAnyBusy = nodes.some(({ report }) => report?.databaseServers?.some(({ standby }) => standby?.busyWith));
     const claims = isAnyBusy ? await readClaims(this.transactor.reader, 'database') : [];
     const sitesByDatabase = new Map(claims.map(({ name, site }) => [name, site]));
-    return new Map(all.map((service) => [service.id, judgeService(service, nodes, sitesByDatabase)]));
+    const roles = this.roles.read();
+    return new Map(
+      all.map((service) => {
+        const condition = judgeService(service, nodes, sitesByDatabase);
+        const availability = judgeDatabaseAvailability(condition, nodes, roles.get(service.id), this.clock.now());
+        return [service.id, { ...condition, availability }];
+      }),
+    );
   }
 }
 

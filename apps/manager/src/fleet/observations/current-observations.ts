@@ -203,6 +203,7 @@ export class CurrentObservations extends ObservationsService {
       fresh: decisive.fresh,
       since: this.tracker.since('virtual-service', id, decisive.state).toISOString(),
       directorId: activeDirector?.id ?? null,
+      directorIdsInMaintenance: own.filter(({ isInMaintenance }) => isInMaintenance).map((one) => one.id),
       directors: views.map(({ directorReport: { director }, reported }) =>
         directorView(director, reported, activeDirector),
       ),

@@ -62,6 +62,7 @@ export interface VirtualServiceStatus extends ObservedStatus {
   /** The director's decision about the pool. Null without a fresh report. */
   readonly pool: ObservedPool | null;
   readonly directors: readonly DirectorView[];
+  readonly directorIdsInMaintenance?: readonly string[];
   /** The service's configuration in the director's kernel. Null if it is missing there, or without a fresh report. */
   readonly kernel: VirtualServiceConfig | null;
 }

@@ -16,6 +16,8 @@ import { titleOf } from './packets/service-title.js';
 import type { VirtualServiceSpecView, VirtualServiceView } from './virtual-service-view.dto.js';
 import type { VirtualServiceEntity } from './virtual-service.entity.js';
 import { VirtualServiceRepository } from './virtual-service.repository.js';
+import { judgeVirtualService, type LatestReports } from '../../fleet/availability/virtual-service-availability.js';
+import { ObservationStore } from '../../fleet/observations/observation-store.js';
 
 /** Builds the API view of services and servers from their desired and observed state. */
 @Injectable()
@@ -25,6 +27,7 @@ export class ServiceViews {
     private readonly observations: CurrentObservations,
     private readonly traffic: TrafficNow,
     private readonly policies: PolicyRepository,
+    private readonly reports: ObservationStore,
   ) {}
 
   async ofServices(services: readonly VirtualServiceEntity[]): Promise<VirtualServiceView[]> {
@@ -39,7 +42,7 @@ export class ServiceViews {
     return services.map((service, index) => {
       const traffic = this.traffic.sum(this.traffic.trafficOf(service.id));
       const policy = service.policyId === null ? null : (policies.get(service.policyId) ?? null);
-      return toServiceView(service, policy, own.get(service.id) ?? [], statuses[index] ?? null, traffic);
+      return toServiceView(service, policy, own.get(service.id) ?? [], statuses[index] ?? null, traffic, this.reports);
     });
   }
 
@@ -78,11 +81,13 @@ function toServiceView(
   servers: readonly RealServerEntity[],
   status: VirtualServiceStatus | null,
   traffic: Traffic | null,
+  reports: LatestReports,
 ): VirtualServiceView {
   const { id, name, tags, revision, createdAt, updatedAt } = service;
   const realServers = servers.map((server) => toServerView(server, status));
   const up = realServers.filter((server) => server.status.state === 'up').length;
   const { state, reason, since, at, fresh } = status ?? UNSEEN;
+  const addresses = service.addresses ?? (service.address === null ? [] : [service.address]);
   return {
     id,
     name,
@@ -99,6 +104,10 @@ function toServiceView(
       since,
       at,
       fresh,
+      availability:
+        status === null
+          ? { state: 'unknown', reason, spare: 'unknown', spareReason: reason }
+          : judgeVirtualService({ isEnabled: service.isEnabled, addresses, status }, reports),
       applying: status?.applying ?? null,
       ...(status?.pending === undefined ? {} : { pending: status.pending }),
       directorId: status?.directorId ?? null,

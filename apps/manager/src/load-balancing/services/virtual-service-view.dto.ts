@@ -25,6 +25,7 @@ import { ShowsSchema } from '../../platform/schemas/follows-schema.js';
 import { TrafficView } from '../../fleet/statistics/statistics.dto.js';
 import { DirectorStatusView, ObservedStatusView, RealServerView } from './real-servers/real-server.dto.js';
 import { POLICY_FIELDS, type PolicyField, SERVICE_KINDS, type ServiceKind } from './virtual-service.dto.js';
+import { ClientAvailabilityView } from '../../fleet/availability/availability.dto.js';
 
 export class PersistenceView {
   @ApiProperty({ type: 'integer', example: 300 })
@@ -112,6 +113,8 @@ export class ApplyingView {
 }
 
 export class VirtualServiceStatusView extends ObservedStatusView {
+  availability!: ClientAvailabilityView;
+
   /**
    * The change that is being applied. Parts that are missing because of it raise no alarm. Null if there is none, or if
    * it has taken more than a minute.

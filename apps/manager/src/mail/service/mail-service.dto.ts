@@ -12,10 +12,13 @@ import { Optional } from '../../platform/http/bodies/text.js';
 import { IsText } from '../../platform/schemas/is-text.js';
 import { inAsciiForm } from '../address-input.js';
 import { MailRecordView } from '../model/mail-record.dto.js';
+import { ClientAvailabilityView } from '../../fleet/availability/availability.dto.js';
 
 const EXAMPLE_QUEUE_ID = '4Zq8Xk2Jt9z1xyQ';
 
 export class MailServiceStatusView {
+  availability!: ClientAvailabilityView;
+
   /** The address to which the host name must resolve, and which needs the reverse DNS entry. */
   publicAddress!: string;
 

@@ -99,13 +99,14 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
 
   private async readStatus(service: MailServiceEntity): Promise<MailServiceStatusView> {
     const { transactor, clock } = this.services;
-    const { state, reason, nodes, holder, queuedCount } = await this.conditions.judge(service);
+    const { state, reason, availability, nodes, holder, queuedCount } = await this.conditions.judge(service);
     const record = (await readCertificateRecords(transactor.reader, ['mail'])).get('mail');
     const hasAuthority = (await readThumbprint(transactor.reader)) !== null;
     const publicAddress = await readPublicMailAddress(transactor.reader, service.spec);
     return {
       state,
       reason,
+      availability,
       nodes: nodes.map(({ name }) => name),
       holder: holder?.name ?? null,
       queuedCount,

@@ -8,6 +8,10 @@ import { findSilentHolder, type ReportingNode, Reports, supportsSection } from '
 import { Transactor } from '../../platform/database/transactor.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
 import { describeRoutingFault, describeRoutingWait } from '../../fleet/node-reports/routing.js';
+import { RoleSpares } from '../../fleet/availability/role-spares.js';
+import { Clock } from '../../platform/config/clock.js';
+import { judgeMailAvailability } from './mail-availability.js';
+import type { WithAvailability } from '../../fleet/availability/availability.js';
 
 export interface MailCondition extends ServerCondition {
   readonly service: MailServiceEntity;
@@ -26,16 +30,21 @@ export class MailConditions {
   constructor(
     private readonly transactor: Transactor,
     private readonly reports: Reports,
+    private readonly roles: RoleSpares,
+    private readonly clock: Clock,
   ) {}
 
   /** Returns null if the cluster has no mail service. */
-  async read(): Promise<MailCondition | null> {
+  async read(): Promise<WithAvailability<MailCondition> | null> {
     const service = await readMailService(this.transactor.reader);
     return service === undefined ? null : this.judge(service);
   }
 
-  async judge(service: MailServiceEntity): Promise<MailCondition> {
-    return judgeMailService(service, await this.reports.readAll(), await readMailPlacement(this.transactor.reader));
+  async judge(service: MailServiceEntity): Promise<WithAvailability<MailCondition>> {
+    const placement = await readMailPlacement(this.transactor.reader);
+    const condition = judgeMailService(service, await this.reports.readAll(), placement);
+    const role = this.roles.read().get(service.id);
+    return { ...condition, availability: judgeMailAvailability(condition, role, this.clock.now()) };
   }
 
   async requireHolder(): Promise<ReportingNode> {

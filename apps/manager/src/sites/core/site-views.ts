@@ -27,6 +27,7 @@ import { SiteHistory } from './site-history.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 import { AddressPairs } from './address-pairs.js';
 import { readSiteNodeAddresses } from './site-addresses.js';
+import { SiteAvailabilities } from './site-availabilities.js';
 
 /** Builds the API views of sites, with the same number of queries for any number of sites. */
 @Injectable()
@@ -38,6 +39,7 @@ export class SiteViews {
     private readonly history: SiteHistory,
     private readonly moves: SiteMoveRepository,
     private readonly pairs: AddressPairs,
+    private readonly availabilities: SiteAvailabilities,
     private readonly clock: Clock,
   ) {}
 
@@ -57,6 +59,10 @@ export class SiteViews {
       );
       return [...copied.map(({ id }) => id), ...(await this.moves.open()).map(({ siteId }) => siteId)];
     }
+    if (only === 'unavailable') {
+      const judged = await this.availabilities.readAll(await this.reports.readAll());
+      return judged.filter(({ availability }) => availability.cause !== null).map(({ id }) => id);
+    }
     const active = await preparedRows<Pick<SiteEntity, 'id' | 'name' | 'state' | 'storeId' | 'virtualIp'>>(
       reader,
       `SELECT id, name, state, store_id AS "storeId", virtual_ip AS "virtualIp" FROM site WHERE state = 'active'`,
@@ -75,6 +81,7 @@ export class SiteViews {
     const served = new ServedSites(machines, await readSiteNodeAddresses(this.transactor.reader));
     const book = await readAddressBook(this.transactor.reader);
     const pairFaults = await this.pairs.findFaults(sites, book, machines);
+    const judgeAvailability = await this.availabilities.prepare(sites, machines);
     const phpReports = new PhpReports(machines);
     const free = new Map(
       machines.flatMap(({ report }) => report?.stores ?? []).map(({ id, freeBytes }) => [id, freeBytes]),
@@ -146,6 +153,7 @@ export class SiteViews {
         status: {
           state: condition.state,
           reason: condition.reason,
+          availability: judgeAvailability(site),
           addresses: book.listPair(virtualIp),
           publicAddresses: book.listPublished(virtualIp),
           nodes: [...condition.nodes],

@@ -34,6 +34,7 @@ import { SiteRequestSettings } from '../request-rules/request-settings.dto.js';
 import { StoreForecastView } from '../../storage/stores/store.dto.js';
 import { PageCacheStatusView } from './page-cache.dto.js';
 import { SiteBackupStatusView } from './backup-times.dto.js';
+import { SiteAvailabilityView } from './site-availability.dto.js';
 
 const DOMAINS_MAX = 100;
 const BULK_MAX = 1000;
@@ -395,6 +396,9 @@ export class SiteMoveView {
 }
 
 export class SiteStatusView {
+  /** What visitors get. Unlike `state`, this includes the site's address, store and database. */
+  availability!: SiteAvailabilityView;
+
   /** `degraded` means that only some nodes or addresses serve the site, or that its directory has a problem. */
   @ApiProperty({ enum: OBSERVED_STATES, enumName: 'ObservedState' })
   state!: ObservedState;
@@ -498,7 +502,7 @@ export class CreatedSitesView {
   hint!: string | null;
 }
 
-const SITE_SELECTIONS = ['unhealthy', 'moved'] as const;
+const SITE_SELECTIONS = ['unhealthy', 'moved', 'unavailable'] as const;
 
 export class SitesQuery extends ListQuery {
   /** Lists only sites in this state. If absent, all sites except archived ones are listed. */
@@ -531,7 +535,10 @@ export class SitesQuery extends ListQuery {
   @IsLine(200)
   search?: string;
 
-  /** `unhealthy` lists active sites that are not up. `moved` lists sites that are moving or have a copy from a move. */
+  /**
+   * `unhealthy` lists active sites that are not up, and `unavailable` those whose availability is not `working`. `moved`
+   * lists sites that are moving or have a copy from a move.
+   */
   @ApiPropertyOptional({ enum: SITE_SELECTIONS, enumName: 'SiteSelection' })
   @Optional()
   @IsIn(SITE_SELECTIONS)

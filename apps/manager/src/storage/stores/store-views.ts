@@ -9,6 +9,9 @@ import type { StoreBackupView, StoreView } from './store.dto.js';
 import type { StoreEntity } from '../model/store.entity.js';
 import { conditionOf } from './store-status.js';
 import { UsageHistory } from './usage-history.js';
+import { RoleSpares } from '../../fleet/availability/role-spares.js';
+import { Clock } from '../../platform/config/clock.js';
+import { judgeStoreAvailability } from './store-availability.js';
 
 /** Builds the API views of stores, with the same number of queries for any number of stores. */
 @Injectable()
@@ -16,6 +19,8 @@ export class StoreViews {
   constructor(
     private readonly transactor: Transactor,
     private readonly reports: Reports,
+    private readonly roles: RoleSpares,
+    private readonly clock: Clock,
     private readonly history: UsageHistory,
   ) {}
 
@@ -32,8 +37,10 @@ export class StoreViews {
     const samples = await this.history.samples(ids);
     const sites = await this.siteCounts(ids);
     const defaultId = await this.defaultId();
+    const roles = this.roles.read();
     return stores.map((store) => {
-      const { state, reason, observed, room, mounts, replica = null, quotas = null } = conditionOf(store, machines);
+      const condition = conditionOf(store, machines);
+      const { state, reason, observed, room, mounts, replica = null, quotas = null } = condition;
       const { totalBytes = null, freeBytes = null } = room ?? {};
       const { id, name, tags, revision, createdAt, updatedAt } = store;
       const { kind, description, nodeId, sizeBytes, device, servers, path, nfsVersion, fsid } = store;
@@ -61,6 +68,7 @@ export class StoreViews {
         status: {
           state,
           reason,
+          availability: judgeStoreAvailability(store, condition, machines, roles, this.clock.now()),
           totalBytes,
           freeBytes,
           mounts: [...mounts],

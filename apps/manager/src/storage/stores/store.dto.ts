@@ -22,6 +22,7 @@ import { IsLine, IsTags, Nullable, Optional } from '../../platform/http/bodies/t
 import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { DirectoryName } from './directory-name.js';
 import { NFS_VERSIONS, type NfsVersion, STORE_KINDS, type StoreKind } from '../model/store.js';
+import { ClientAvailabilityView } from '../../fleet/availability/availability.dto.js';
 
 export const STORE_SIZE_MIN = 64 * 1024 ** 2;
 const SIZE_MAX = 1024 ** 5;
@@ -300,6 +301,8 @@ export class StoreQuotasView {
 }
 
 export class StoreStatusView {
+  availability!: ClientAvailabilityView;
+
   @ApiProperty({ enum: STORE_STATES, enumName: 'StoreState' })
   state!: StoreState;
 

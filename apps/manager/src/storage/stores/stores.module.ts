@@ -13,10 +13,18 @@ import { StoreViews } from './store-views.js';
 import { storeKind } from './store.kind.js';
 import { StoresService } from './stores.service.js';
 import { UsageHistory } from './usage-history.js';
+import { AvailabilityModule } from '../../fleet/availability/availability.module.js';
 
 /** The stores, on which sites and other features build. */
 @Module({
-  imports: [ChangesModule, MachinesModule, ObservationsModule, ReportsModule, TypeOrmModule.forFeature([StoreEntity])],
+  imports: [
+    AvailabilityModule,
+    ChangesModule,
+    MachinesModule,
+    ObservationsModule,
+    ReportsModule,
+    TypeOrmModule.forFeature([StoreEntity]),
+  ],
   providers: [SiteMoveRepository, StoresService, StoreUsage, StoreUsers, StoreViews, UsageHistory],
   exports: [SiteMoveRepository, StoresService, StoreUsage, StoreUsers, StoreViews, UsageHistory],
 })

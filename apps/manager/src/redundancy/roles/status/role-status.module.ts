@@ -13,9 +13,12 @@ import { RoleSourcesModule } from '../../sources/role-sources.module.js';
 import { RedundancySettingsEntity } from '../../model/settings.entity.js';
 import { RoleStatus } from './role-status.js';
 import { roleSteps } from './role-steps.js';
+import { AvailabilityModule } from '../../../fleet/availability/availability.module.js';
+import { RoleSpares } from '../../../fleet/availability/role-spares.js';
 
 @Module({
   imports: [
+    AvailabilityModule,
     DatabaseModule,
     MachineStatesModule,
     ObservationsModule,
@@ -29,7 +32,14 @@ import { roleSteps } from './role-steps.js';
   exports: [RoleStatus],
 })
 export class RoleStatusModule {
-  constructor(view: ClusterViewReader, status: RoleStatus, holdings: NodeHoldings, sources: RoleSources) {
+  constructor(
+    view: ClusterViewReader,
+    status: RoleStatus,
+    holdings: NodeHoldings,
+    sources: RoleSources,
+    spares: RoleSpares,
+  ) {
+    spares.register(() => status.recentRoles());
     sources.registerLeaseReader((tx) => status.readLeaseSeconds(tx));
     holdings.register(() => status.holdings());
     view.contributeSteps({ writerRoles: roleSteps });

@@ -106,6 +106,11 @@ export class RoleStatus implements OnApplicationBootstrap {
     return listHoldings({ ...snapshot, ...this.observe(context) }, context);
   }
 
+  /** Like `holdings`, this makes no query. */
+  recentRoles(): WriterRoleView[] {
+    return this.recent === null ? [] : roleViews({ ...this.recent.snapshot, ...this.observe(this.recent.context) });
+  }
+
   async overview(tx: EntityManager = this.transactor.reader): Promise<RedundancyView> {
     const snapshot = await this.snapshot(tx);
     const view = await this.views.read(tx);

@@ -1,0 +1,5 @@
+import { ClientAvailabilityView } from '../fleet/availability/availability.dto.js';
+
+export class DnsServiceStatusView {
+  availability!: ClientAvailabilityView;
+}

@@ -1,0 +1,5 @@
+import { Module } from '@nestjs/common';
+import { RoleSpares } from './role-spares.js';
+
+@Module({ providers: [RoleSpares], exports: [RoleSpares] })
+export class AvailabilityModule {}
