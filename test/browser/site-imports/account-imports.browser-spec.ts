@@ -51,7 +51,17 @@ it(
     node.before = () => undefined;
     await page.getByRole('button', { name: 'Resume' }).click();
     await page.getByRole('heading', { name: 'Still to do' }).waitFor(PATIENT);
+    const tasks = page.getByRole('region', { name: 'Still to do' });
+    await tasks.getByRole('link', { name: 'Logins of acme' }).waitFor();
+    for (const tab of ['Domains', 'Mail', 'Cron'])
+      await tasks
+        .getByRole('link', { name: `› ${tab}` })
+        .first()
+        .waitFor();
+    expect(await page.getByRole('main').innerText()).not.toContain('directorate ');
     await expectFit(page, 'account-import-done');
+    await tasks.getByRole('button', { name: 'Compare acme.example' }).click();
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
     const { items } = (await node.cluster.admin.get('/sites')).body as { items: { name: string }[] };
     expect(items.map(({ name }) => name)).toEqual(['acme', 'acme-news', 'acme-shop']);
 

@@ -6,13 +6,15 @@ import { texts } from '../../../texts/index.js';
 import { ObjectPage } from '../../../ui/object-page.js';
 import { StepIcon } from '../../../ui/operations/operation-state.js';
 import { Remarks } from '../../../ui/remarks.js';
+import { FinalTasks } from './final-tasks.js';
 import { ImportActions } from './import-actions.js';
 import { ImportPlan } from './import-plan.js';
 import { ImportState } from './import-state.js';
 
 const t = texts.accountImports;
 
-function Progress({ present: { failure, steps, tasks, notes } }: { present: AccountImport }): ReactElement {
+function Progress({ present }: { present: AccountImport }): ReactElement {
+  const { failure, steps, tasks, notes } = present;
   const icons = {
     pending: 'pending',
     running: 'running',
@@ -24,17 +26,8 @@ function Progress({ present: { failure, steps, tasks, notes } }: { present: Acco
       {failure !== null && (
         <Remarks variant="danger" title={t.states.failed} lines={[failure.message, failure.hint ?? []].flat()} />
       )}
-      {tasks.length > 0 && (
-        <section aria-label={t.tasks}>
-          <Title headingLevel="h2">{t.tasks}</Title>
-          <ol className="consequences">
-            {tasks.map((task) => (
-              <li key={task}>{task}</li>
-            ))}
-          </ol>
-        </section>
-      )}
-      <Remarks variant="info" title={t.notes} lines={[...new Set(notes)]} />
+      {tasks.length > 0 && <FinalTasks present={present} />}
+      <Remarks variant="info" title={t.notes} lines={[...new Set(notes)].map(t.withoutCommand)} />
       <section aria-label={t.steps}>
         <Title headingLevel="h2">{t.steps}</Title>
         <ol className="consequences">
