@@ -1,8 +1,11 @@
+import { Alert } from '@patternfly/react-core';
 import { LockIcon } from '@patternfly/react-icons';
+import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { fieldsOf, kindOf } from '#libs/kinds';
-import { draftOf, specOf } from '../../kinds/field-drafts.js';
+import { kindQuery } from '../../api/kinds.js';
+import { type Draft, draftOf, specOf } from '../../kinds/field-drafts.js';
 import { FieldInput } from '../../kinds/fields-form.js';
 import { KindForm } from '../../kinds/kind-form.js';
 import { KindPage } from '../../kinds/kind-page.js';
@@ -24,13 +27,29 @@ const words = {
   removeWhy: t.removeWhy,
 };
 
-const PROVIDERS: readonly (readonly [directoryUrl: string, name: string])[] = [
-  ['', t.otherProvider],
-  ['https://acme-v02.api.letsencrypt.org/directory', 'Let’s Encrypt'],
-  ['https://acme.zerossl.com/v2/DV90', 'ZeroSSL'],
-  ['https://dv.acme-v02.api.pki.goog/directory', 'Google Trust Services'],
+interface Provider {
+  readonly name: string;
+  readonly title: string;
+  readonly directoryUrl: string;
+  /** Where to get the key, if the provider requires external account binding. */
+  readonly eabUrl?: string;
+}
+
+const PROVIDERS: readonly Provider[] = [
+  { name: 'letsencrypt', title: 'Let’s Encrypt', directoryUrl: 'https://acme-v02.api.letsencrypt.org/directory' },
+  {
+    name: 'zerossl',
+    title: 'ZeroSSL',
+    directoryUrl: 'https://acme.zerossl.com/v2/DV90',
+    eabUrl: 'https://zerossl.com/documentation/acme/',
+  },
+  {
+    name: 'google',
+    title: 'Google Trust Services',
+    directoryUrl: 'https://dv.acme-v02.api.pki.goog/directory',
+    eabUrl: 'https://cloud.google.com/certificate-manager/docs/public-ca-tutorial',
+  },
 ];
-const MAIN_FIELDS: readonly string[] = ['directoryUrl', 'email', 'eabKeyId', 'eabHmacKey', 'enabled'];
 
 const SHOWN: Readonly<Record<Schemas['AuthorityState'], ShownState>> = {
   disabled: 'unknown',
@@ -60,11 +79,31 @@ const COLUMNS: readonly Column<Authority>[] = [
   { heading: kind.fields.priority.label, value: ({ spec }) => spec.priority },
 ];
 
-function AuthorityForm({ present, onClose }: { present: Authority | null; onClose: () => void }): ReactElement {
-  const [draft, setDraft] = useState(() => draftOf(kind, present?.spec ?? null));
+export function AuthorityForm({ present, onClose }: { present: Authority | null; onClose: () => void }): ReactElement {
+  const others = useQuery(kindQuery<Authority>(kind)).data?.items ?? [];
+  const [takenNames] = useState(others.map(({ name }) => name));
+  const [provider, setProvider] = useState(() =>
+    PROVIDERS.find(({ directoryUrl }) =>
+      present === null
+        ? others.every(({ spec }) => spec.directoryUrl !== directoryUrl)
+        : present.spec.directoryUrl === directoryUrl,
+    ),
+  );
+  const [draft, setDraft] = useState<Draft>(() => ({
+    ...draftOf(kind, present?.spec ?? null),
+    ...(provider && { directoryUrl: provider.directoryUrl }),
+  }));
+  const isNamed = present === null && provider !== undefined && !takenNames.includes(provider.name);
+  const lacksKey = present === null && provider?.eabUrl !== undefined && !(draft['eabKeyId'] && draft['eabHmacKey']);
+  const mainFields = [
+    'email',
+    ...(provider === undefined ? ['directoryUrl'] : []),
+    ...(provider === undefined || provider.eabUrl !== undefined ? ['eabKeyId', 'eabHmacKey'] : []),
+    ...(present === null ? [] : ['enabled']),
+  ];
   const inputs = (isMain: boolean): ReactElement[] =>
     fieldsOf(kind)
-      .filter(([name]) => MAIN_FIELDS.includes(name) === isMain)
+      .filter(([name]) => mainFields.includes(name) === isMain)
       .map(([name, field]) => (
         <FieldInput
           key={name}
@@ -81,15 +120,28 @@ function AuthorityForm({ present, onClose }: { present: Authority | null; onClos
       words={words}
       present={present}
       spec={specOf(kind, draft)}
+      {...(isNamed ? { fixedName: provider.name } : {})}
+      isFit={!lacksKey}
       more={inputs(false)}
       onClose={onClose}
     >
       <Choice
         label={t.provider}
-        options={PROVIDERS}
-        value={PROVIDERS.find(([url]) => url === draft['directoryUrl'])?.[0] ?? ''}
-        onChange={(directoryUrl) => setDraft({ ...draft, directoryUrl })}
+        {...(provider && { help: t.acceptsTerms })}
+        options={[...PROVIDERS.map(({ directoryUrl, title }) => [directoryUrl, title] as const), ['', t.otherProvider]]}
+        value={provider?.directoryUrl ?? ''}
+        onChange={(directoryUrl) => {
+          setProvider(PROVIDERS.find((one) => one.directoryUrl === directoryUrl));
+          setDraft({ ...draft, directoryUrl, eabKeyId: '', eabHmacKey: '' });
+        }}
       />
+      {lacksKey && (
+        <Alert isInline isPlain component="p" variant="warning" title={t.needsKey(provider.title)}>
+          <a href={provider.eabUrl} target="_blank" rel="noreferrer">
+            {t.getKey}
+          </a>
+        </Alert>
+      )}
       {inputs(true)}
     </KindForm>
   );
