@@ -4,6 +4,7 @@ import { activity } from './en/activity.js';
 import { advice } from './en/advice.js';
 import { availability } from './en/availability.js';
 import { changes } from './en/changes.js';
+import { checklist } from './en/checklist.js';
 import { clustering } from './en/clustering.js';
 import { clusterPages } from './en/cluster-pages.js';
 import { cron } from './en/cron.js';
@@ -60,6 +61,7 @@ export const en = {
   ...advice,
   availability,
   ...changes,
+  ...checklist,
   ...clustering,
   ...clusterPages,
   ...backups,

@@ -6,6 +6,7 @@ import { texts } from '../../texts/index.js';
 import { ProblemCard } from '../../ui/problem-card.js';
 import { oneTimePassword } from '../../ui/secret/one-time-password.js';
 import { SecretDialog } from '../../ui/secret/secret-dialog.js';
+import { NewSiteAddresses } from './new-site-addresses.js';
 import { installWordpress, type WordpressChoice } from './wordpress/wordpress.js';
 
 const t = texts.sites.extras;
@@ -57,7 +58,13 @@ export async function createSite(
 
 export function NewSiteSecrets({ site, onClose }: { site: NewSite; onClose: () => void }): ReactElement {
   return (
-    <SecretDialog title={t.title} why={t.why} secrets={site.secrets} onClose={onClose}>
+    <SecretDialog
+      title={t.title}
+      why={t.why}
+      secrets={site.secrets}
+      above={<NewSiteAddresses siteId={site.id} hasWordpress={texts.wordpress.adminName in site.secrets} />}
+      onClose={onClose}
+    >
       {t.databaseName in site.secrets && <p>{t.databaseHost}</p>}
       {site.wordpressError !== undefined && (
         <>

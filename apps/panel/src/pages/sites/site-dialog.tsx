@@ -16,6 +16,7 @@ import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { createSite, type NewSite, type SavedSite } from './new-site.js';
+import { Missing, useMissing } from './prerequisites.js';
 import { DEFAULT_WORDPRESS, isComplete, WordpressFields, type WordpressChoice } from './wordpress/wordpress.js';
 
 const t = texts.sites;
@@ -57,6 +58,8 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
   const hasDiskLimit = (useOwnAccount()?.status.usage.diskMegabytes.limit ?? null) !== null;
   const stores = useQuery({ ...storesQuery, enabled: mayShare }).data?.items ?? [];
   const addresses = useQuery({ ...addressesQuery, enabled: mayShare }).data?.items ?? [];
+  const missing = useMissing(mayShare);
+  const isBlocked = site === null && (missing.store || missing.address || (hasDatabase && missing.database));
   const queries = useQueryClient();
   const { trackOperation } = useToasts();
   const quotaBytes = quota.trim() === '' ? 0 : bytesIn(quota);
@@ -87,7 +90,9 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
       {...dialog}
       title={site === null ? t.addTitle : t.editTitle(site.title)}
       submit={t.save}
-      isFit={common.domains.length > 0 && quotaBytes !== null && (wordpress === null || isComplete(wordpress))}
+      isFit={
+        !isBlocked && common.domains.length > 0 && quotaBytes !== null && (wordpress === null || isComplete(wordpress))
+      }
       send={save}
       trial={save}
       onDone={(saved) => {
@@ -98,6 +103,8 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
       }}
       onClose={onClose}
     >
+      {site === null &&
+        (['appServer', 'store', 'address'] as const).map((what) => missing[what] && <Missing key={what} what={what} />)}
       <TextField
         label={t.domains}
         help={t.domainsHelp}
@@ -141,6 +148,7 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
             isChecked={wordpress !== null}
             onChange={(_event, checked) => setWordpress(checked ? DEFAULT_WORDPRESS : null)}
           />
+          {hasDatabase && missing.database && <Missing what="database" />}
           {wordpress !== null && <WordpressFields choice={wordpress} onChange={setWordpress} />}
         </>
       )}
@@ -151,6 +159,7 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
         onChange={setAutomaticHttps}
         options={(['enabled', 'redirect', 'disabled'] as const).map((mode) => [mode, texts.https.modes[mode]] as const)}
       />
+      {missing.authority && automaticHttps !== 'disabled' && !site?.spec.certificate && <Missing what="authority" />}
       <MoreSettings>
         <Checkbox
           id="site-open-files"

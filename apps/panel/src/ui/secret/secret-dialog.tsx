@@ -18,6 +18,8 @@ interface SecretDialogProps {
   readonly why: string;
   /** The values to copy, by label. */
   readonly secrets: Readonly<Record<string, string>>;
+  /** Shown before the secrets, such as where to use them. */
+  readonly above?: ReactNode;
   readonly onClose: () => void;
   readonly children?: ReactNode;
 }
@@ -25,7 +27,7 @@ interface SecretDialogProps {
 /**
  * Shows secrets that cannot be shown again. Only its button closes it, so that a stray key press does not lose them.
  */
-export function SecretDialog({ title, why, secrets, onClose, children }: SecretDialogProps): ReactElement {
+export function SecretDialog({ title, why, secrets, above, onClose, children }: SecretDialogProps): ReactElement {
   const id = useId();
   return (
     <Modal
@@ -41,6 +43,7 @@ export function SecretDialog({ title, why, secrets, onClose, children }: SecretD
           <Alert variant="warning" isInline isPlain title={t.keep}>
             {why}
           </Alert>
+          {above}
           {Object.entries(secrets).map(([label, value]) => (
             <FormGroup key={label} label={label}>
               <ClipboardCopy isReadOnly isCode hoverTip={t.copy} clickTip={t.copied} textAriaLabel={label}>

@@ -1,0 +1,48 @@
+import { Alert } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
+import { Link } from '@tanstack/react-router';
+import type { ReactElement } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
+import { kindOf } from '#libs/kinds';
+import { storesQuery } from '../../api/hosting.js';
+import { kindQuery } from '../../api/kinds.js';
+import { addressesQuery, nodesQuery } from '../../api/machines.js';
+import { texts } from '../../texts/index.js';
+
+const PAGES = {
+  appServer: '/nodes',
+  store: '/storage',
+  address: '/addresses',
+  database: '/database-services',
+  authority: '/certificate-authorities',
+} as const;
+
+type Prerequisite = keyof typeof PAGES;
+
+const lacks = <Item,>(list: { data: { items: Item[] } | undefined }, fits: (item: Item) => boolean = () => true) =>
+  list.data?.items.some(fits) === false;
+
+/** Finds out what the cluster lacks for a site. What is not known yet does not count as missing. */
+export function useMissing(enabled: boolean): Record<Prerequisite, boolean> {
+  const authorities = kindQuery<Schemas['CertificateAuthorityView']>(kindOf('certificate-authority'));
+  return {
+    appServer: lacks(useQuery({ ...nodesQuery, enabled }), ({ spec }) => spec.roles.includes('app-server')),
+    store: lacks(useQuery({ ...storesQuery, enabled })),
+    address: lacks(useQuery({ ...addressesQuery, enabled }), ({ spec }) => spec.purpose === 'virtual-ip'),
+    database: lacks(useQuery({ ...kindQuery(kindOf('database-service')), enabled })),
+    authority: lacks(useQuery({ ...authorities, enabled }), ({ spec }) => spec.enabled),
+  };
+}
+
+/** Names what is missing. The link opens another tab, so that the form keeps its input. */
+export function Missing({ what }: { what: Prerequisite }): ReactElement {
+  const { problem, link } = texts.prerequisites[what];
+  return (
+    <Alert isInline isPlain component="p" variant="warning" title={problem}>
+      <Link to={PAGES[what]} target="_blank">
+        {link}
+      </Link>{' '}
+      <span className="soft">{texts.prerequisites.newTab}</span>
+    </Alert>
+  );
+}
