@@ -11,6 +11,7 @@ import { planVirtualIp, PlayedServers, startManager } from '../../e2e/redundancy
 import { openBrowser, originOf, takePicture, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
+import { openMenu } from '../harness/menu.js';
 
 let stores: Stores;
 let manager: TestManager;
@@ -46,7 +47,7 @@ describe('the wizard for two servers', () => {
       { check: 'hosted-data', title: 'Accounts', result: 'warn', measured: '2 found', fix: 'Import them.' },
     ];
     second.installFault = 'No space left on device';
-    await page.getByRole('link', { name: 'Two servers' }).click();
+    await openMenu(page, 'High availability', 'Two servers');
     await button('Make highly available…').click();
     await page.getByLabel('Join key of the new host').fill(second.joinKey);
     await page.getByLabel('for the manager').fill('10.77.0.5');

@@ -46,7 +46,7 @@ const PAGES = [
   'audit',
   'sessions',
   'account',
-  ...SETTINGS_TABS.map((tab) => `settings?tab=${tab}`),
+  ...SETTINGS_TABS.map((tab) => `settings/${tab}`),
 ];
 
 let cluster: TestCluster;
@@ -315,7 +315,7 @@ describe('the panel', () => {
     await page.goto('/panel/settings?tab=manager');
     await page.setViewportSize({ width: 360, height: 740 });
     try {
-      const tab = page.getByRole('tab', { name: 'Manager' });
+      const tab = page.getByRole('navigation', { name: 'Settings' }).getByRole('link', { name: 'Manager' });
       await expect
         .poll(() => tab.boundingBox().then((box) => (box === null ? NaN : box.x + box.width)))
         .toBeLessThan(360);

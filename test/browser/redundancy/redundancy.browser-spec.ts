@@ -9,6 +9,7 @@ import { KeepingNode, PatientArbiter } from '../../e2e/redundancy/keeping-node.j
 import { openBrowser, originOf, PATIENCE_MS, takePicture, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
+import { openMenu } from '../harness/menu.js';
 
 const AVAILABLE = 'Every role and shared virtual IP can fail over';
 const arbiter = new PatientArbiter();
@@ -25,7 +26,7 @@ const dialog = (): Locator => page.getByRole('dialog');
 const card = (): Locator => page.getByRole('region', { name: 'mail', exact: true });
 /** Uses the keyboard, because the toast of the last change may cover the control. */
 const press = (name: string): Promise<void> => page.getByRole('button', { name, exact: true }).press('Enter');
-const open = (name: string): Promise<void> => page.getByRole('link', { name, exact: true }).click();
+const open = (view: string): Promise<void> => openMenu(page, 'High availability', view);
 
 async function submit(name: string): Promise<void> {
   await dialog().getByRole('button', { name, exact: true }).click();
@@ -88,7 +89,7 @@ describe('redundancy in the panel', () => {
       .poll(async () => (await (await manager.logIn()).get('/nodes')).text, { interval: 500 })
       .toContain('dovecot');
     await page.reload();
-    await open('Set up a redundancy group');
+    await page.getByRole('link', { name: 'Set up a redundancy group' }).click();
     await press('Add group');
     await dialog().getByLabel('Group name').fill('office');
     await dialog().getByLabel(/^Name/).fill('mail');
@@ -260,7 +261,7 @@ describe('redundancy in the panel', () => {
   });
 
   it('plans a rolling reboot, waits for a node that must be rebooted by hand, and cancels the run', async () => {
-    await open('Reboots and upgrades');
+    await openMenu(page, 'Nodes', 'Reboots and upgrades');
     await press('Reboot nodes…');
     await dialog()
       .getByRole('listitem')

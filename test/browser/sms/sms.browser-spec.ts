@@ -49,7 +49,7 @@ afterAll(async () => {
 
 describe('SMS dispatch', () => {
   it('starts with an account, a test link and a route', async () => {
-    await page.getByRole('link', { name: 'Overview', exact: true }).click();
+    await page.getByRole('link', { name: 'SMS', exact: true }).click();
     await page.getByRole('link', { name: 'Next: add a link' }).waitFor();
     await page.locator('nav a[href$="/sms/accounts"]').click();
     await button('Add account').click();
@@ -113,7 +113,7 @@ describe('SMS dispatch', () => {
   });
 
   it('shows who holds a link, and moves it by hand', async () => {
-    await page.getByRole('link', { name: 'Overview', exact: true }).click();
+    await page.getByRole('link', { name: 'SMS', exact: true }).click();
     await page.getByText('sms-1: Not connected (standby)').waitFor();
     await page.getByText('None waiting').waitFor();
     await expectFit(page, 'sms-overview');
@@ -184,7 +184,7 @@ describe('SMS dispatch', () => {
       `INSERT INTO sms.takeover (epoch, machine_id, reason, uncertain, resent, returned) VALUES (7, $1, 'silent', 1, 0, 0)`,
       [FIRST],
     );
-    await page.getByRole('link', { name: 'Overview', exact: true }).click();
+    await page.getByRole('link', { name: 'SMS', exact: true }).click();
     await button('Send again').press('Enter');
     await dialog().getByText('arrive twice').waitFor();
     await dialog().getByRole('button', { name: 'Send again' }).click();

@@ -1,24 +1,30 @@
-import { Nav, NavGroup, PageContext } from '@patternfly/react-core';
-import { Link, useRouter, useRouterState } from '@tanstack/react-router';
+import { Nav, PageContext } from '@patternfly/react-core';
+import { Link, useRouter } from '@tanstack/react-router';
 import { memo, useContext, useEffect, type MouseEvent, type ReactElement } from 'react';
+import { useUses } from '../api/uses.js';
 import { texts } from '../texts/index.js';
-import { type Entry, useNavigation } from './navigation.js';
+import { useGathering } from '../ui/later.js';
+import { isAt, useMenu, usePath, type View } from './navigation.js';
 
-const usePath = (): string => useRouterState({ select: ({ location }) => location.pathname });
-
-/** Whether a navigation entry is the current one. Its subpages and views count as part of it. */
-const isAt = (path: string, { to, views = [] }: Entry): boolean =>
-  path === to || views.some((view) => isAt(path, view)) || (to !== '/' && path.startsWith(`${to}/`));
+/** A longer submenu has two columns, so that the menu still fits the window. */
+const SHORT_SUBMENU = 6;
 
 /**
- * Scrolls the current entry into view, because the navigation is taller than most windows. `scrollIntoView` is not
- * used, because it would make the next Tab key press skip the page's first link.
+ * Scrolls the current entry into view in a low window. `scrollIntoView` is not used, because it would make the next Tab
+ * key press skip the page's first link.
  */
 function showCurrent(): void {
   const link = document.querySelector('.pf-v6-c-nav__link.pf-m-current');
   const bar = link?.closest('.pf-v6-c-page__sidebar');
   const top = link?.getBoundingClientRect().top ?? 0;
   if (top > window.innerHeight * 0.9) bar?.scrollBy(0, top - window.innerHeight / 2);
+}
+
+/** Returns no entries until the cluster's uses are known, because entries that move could miss a click. */
+function useSettledMenu(): ReturnType<typeof useMenu> {
+  const uses = useUses();
+  const menu = useMenu(uses);
+  return useGathering(!uses.isKnown) ? [] : menu;
 }
 
 interface LinksProps {
@@ -28,39 +34,48 @@ interface LinksProps {
 }
 
 /**
- * The navigation links. They are plain elements, because rendering thirty PatternFly items around router links would
- * delay the first page.
+ * The navigation links. They are plain elements, because rendering PatternFly items around router links would delay the
+ * first page.
  */
 const Links = memo(function Links({ isOpen, onChosen }: LinksProps): ReactElement {
   const path = usePath();
   const router = useRouter();
-  useEffect(showCurrent, [path]);
-  const openEntry = (event: MouseEvent, { to }: Entry): void => {
+  const menu = useSettledMenu();
+  useEffect(showCurrent, [path, menu.length]);
+  const openView = (event: MouseEvent, { to }: View): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
     onChosen?.();
     void router.navigate({ to });
   };
+  const renderLink = (view: View, isCurrent: boolean): ReactElement => (
+    <a
+      href={`${router.basepath}${view.to}`}
+      className={isCurrent ? 'pf-v6-c-nav__link pf-m-current' : 'pf-v6-c-nav__link'}
+      aria-current={isCurrent ? 'page' : undefined}
+      tabIndex={isOpen ? undefined : -1}
+      onPointerEnter={() => void router.preloadRoute({ to: view.to })}
+      onClick={(event) => openView(event, view)}
+    >
+      {view.text}
+    </a>
+  );
   return (
-    <Nav aria-label={texts.shell.navigation}>
-      {useNavigation().map(({ text, entries }) => (
-        <NavGroup key={text} {...(text === null ? { 'aria-label': texts.shell.start } : { title: text })}>
-          {entries.map((entry) => (
-            <li key={entry.to} className="pf-v6-c-nav__item">
-              <a
-                href={`${router.basepath}${entry.to}`}
-                className={isAt(path, entry) ? 'pf-v6-c-nav__link pf-m-current' : 'pf-v6-c-nav__link'}
-                aria-current={isAt(path, entry) ? 'page' : undefined}
-                tabIndex={isOpen ? undefined : -1}
-                onPointerEnter={() => void router.preloadRoute({ to: entry.to })}
-                onClick={(event) => openEntry(event, entry)}
-              >
-                {entry.text}
-              </a>
-            </li>
-          ))}
-        </NavGroup>
-      ))}
+    <Nav aria-label={texts.shell.navigation} className="main-menu">
+      <ul className="pf-v6-c-nav__list">
+        {menu.map(({ submenu, ...entry }) => (
+          <li key={entry.to} className="pf-v6-c-nav__item">
+            {renderLink(entry, entry.isCurrent && !submenu.some((view) => isAt(path, view)))}
+            {submenu.length > 0 && (
+              <ul className={submenu.length > SHORT_SUBMENU ? 'submenu submenu-long' : 'submenu'}>
+                {submenu.map((view) => (
+                  <li key={view.to}>{renderLink(view, isAt(path, view))}</li>
+                ))}
+              </ul>
+            )}
+          </li>
+        ))}
+      </ul>
     </Nav>
   );
 });
@@ -70,16 +85,14 @@ export function MainNavigation(): ReactElement {
   return <Links isOpen={isSidebarOpen} onChosen={isMobile ? onSidebarToggle : null} />;
 }
 
-/** Shows the pages of the current navigation entry as a row of links. */
+/** Shows the pages of the current menu entry as tabs. The page of a single object has breadcrumbs instead. */
 export function Views(): ReactElement | null {
   const path = usePath();
-  const entry = useNavigation()
-    .flatMap(({ entries }) => entries)
-    .find((one) => isAt(path, one));
-  if (entry?.views === undefined) return null;
+  const entry = useSettledMenu().find(({ tabs }) => tabs.length > 1 && tabs.some(({ to }) => to === path));
+  if (entry === undefined) return null;
   return (
     <nav className="views" aria-label={entry.text}>
-      {entry.views.map(({ to, text }) => (
+      {entry.tabs.map(({ to, text }) => (
         <Link key={to} to={to} activeOptions={{ exact: true, includeSearch: false }}>
           {text}
         </Link>

@@ -1,7 +1,7 @@
-import { createRootRoute, createRoute, createRouter, type RouteComponent } from '@tanstack/react-router';
+import { createRootRoute, createRoute, createRouter, redirect, type RouteComponent } from '@tanstack/react-router';
 import { BrokenPage, NoSuchPage } from '../ui/broken.js';
 import { DashboardPage } from '../pages/monitoring/dashboard/dashboard.js';
-import { SETTINGS_TABS, type SettingsTab } from '../pages/administration/settings-tabs.js';
+import { SETTINGS_TABS } from '../pages/administration/settings-tabs.js';
 import { lazyPage } from './lazy-page.js';
 import { Shell } from './shell.js';
 
@@ -73,6 +73,10 @@ const clustering = [
 ] as const;
 
 const hosting = [
+  page(
+    '/hosting',
+    lazyPage(() => import('../pages/monitoring/checklist/checklist.js'), 'ChecklistPage'),
+  ),
   page(
     '/accounts',
     lazyPage(() => import('../pages/accounts/accounts.js'), 'AccountsPage'),
@@ -294,7 +298,13 @@ const activity = [
     '/alarms',
     lazyPage(() => import('../pages/monitoring/alarms/alarms.js'), 'AlarmsPage'),
   ),
+  page(
+    '/alarms/notifications',
+    lazyPage(() => import('../pages/monitoring/alarms/notifications.js'), 'NotificationsPage'),
+  ),
 ] as const;
+
+const SettingsPage = lazyPage(() => import('../pages/administration/settings.js'), 'SettingsPage');
 
 const access = [
   page(
@@ -308,12 +318,19 @@ const access = [
   createRoute({
     getParentRoute: parent,
     path: '/settings',
-    validateSearch: ({ tab }: { tab?: unknown }): { tab?: SettingsTab } => {
-      const known = SETTINGS_TABS.find((one) => one === tab);
-      return known === undefined ? {} : { tab: known };
+    validateSearch: ({ tab }: { tab?: unknown }): { tab?: unknown } => ({ tab }),
+    // Earlier releases had the tab in the query string.
+    beforeLoad: ({ search }): void => {
+      const tab = SETTINGS_TABS.find((one) => one === search.tab) ?? 'changes';
+      redirect({ to: `/settings/${tab}`, replace: true, throw: true });
     },
-    component: lazyPage(() => import('../pages/administration/settings.js'), 'SettingsPage'),
   }),
+  page('/settings/changes', SettingsPage),
+  page('/settings/directors', SettingsPage),
+  page('/settings/kernel', SettingsPage),
+  page('/settings/webhooks', SettingsPage),
+  page('/settings/users', SettingsPage),
+  page('/settings/manager', SettingsPage),
   page(
     '/account',
     lazyPage(() => import('../pages/access/account/account.js'), 'AccountPage'),

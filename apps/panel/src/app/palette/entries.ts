@@ -4,16 +4,19 @@ import type { Schemas } from '#libs/api-client/browser';
 import { addressesQuery, nodesQuery, servicesQuery } from '../../api/machines.js';
 import { useRights } from '../../api/rights.js';
 import { useLogOut } from '../../api/session.js';
+import { PAGE_WORDS, TASK_VERBS } from '../../texts/en/search-words.js';
 import { texts } from '../../texts/index.js';
 import { endpointOf } from '../../ui/endpoint.js';
-import { useNavigation } from '../navigation.js';
+import { useSections, type View } from '../navigation.js';
 import { useHostedEntries } from './hosted-entries.js';
 import type { Findable } from './rank.js';
+import { useSiteTabEntries } from './site-tab-entries.js';
 
 const t = texts.palette;
 type Node = Schemas['NodeView'];
 
 export type Asked =
+  | { readonly what: 'site' }
   | { readonly what: 'maintenance' | 'remove'; readonly node: Node }
   | {
       readonly what: 'drain';
@@ -31,7 +34,7 @@ export interface PaletteEntry extends Findable {
 }
 
 /** Returns everything that the palette can find: pages, objects and actions. */
-export function usePaletteEntries(openDialog: (asked: Asked) => void): PaletteEntry[] {
+export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => void): PaletteEntry[] {
   const navigate = useNavigate();
   const rightTo = useRights();
   const logOut = useLogOut();
@@ -39,17 +42,17 @@ export function usePaletteEntries(openDialog: (asked: Asked) => void): PaletteEn
   const services = useQuery(servicesQuery).data?.items ?? [];
   const addresses = useQuery(addressesQuery).data?.items ?? [];
   const hosted: PaletteEntry[] = useHostedEntries();
-  const pages = useNavigation().flatMap(({ text, entries }) =>
-    entries
-      .flatMap((entry) => entry.views ?? [entry])
-      .map((entry): PaletteEntry => ({
-        id: `page ${entry.to}`,
-        kind: 'page',
-        title: entry.text,
-        words: `${t.kinds.page} ${text ?? ''}`,
-        detail: text ?? '',
-        run: () => void navigate({ to: entry.to }),
-      })),
+  const siteTabs: PaletteEntry[] = useSiteTabEntries(typed);
+  const account: View = { to: '/account', text: texts.shell.account };
+  const pages = [...useSections(), { text: account.text, views: [account] }].flatMap((section) =>
+    section.views.map(({ to, text }): PaletteEntry => ({
+      id: `page ${to}`,
+      kind: 'page',
+      title: text === section.text ? text : `${section.text} › ${text}`,
+      words: `${t.kinds.page} ${PAGE_WORDS[to] ?? ''} ${TASK_VERBS}`,
+      detail: '',
+      run: () => void navigate({ to }),
+    })),
   );
   const machines = nodes.map((node): PaletteEntry => {
     const { id, name, spec, status } = node;
@@ -123,28 +126,37 @@ export function usePaletteEntries(openDialog: (asked: Asked) => void): PaletteEn
       });
   });
   const addNode: PaletteEntry = {
-    id: 'add node',
+    id: 'page /nodes/add',
     kind: 'action',
     title: t.addNode,
-    words: 'join key paste',
+    words: 'join key paste new server',
     detail: '',
     needs: rightTo('nodes:write').needs,
     run: () => void navigate({ to: '/nodes/add' }),
   };
   const addService: PaletteEntry = {
-    id: 'add service',
+    id: 'page /services/new',
     kind: 'action',
     title: t.addService,
-    words: 'virtual balance new',
+    words: 'virtual balance new create',
     detail: '',
     needs: rightTo('services:write').needs,
     run: () => void navigate({ to: '/services/new' }),
+  };
+  const addSite: PaletteEntry = {
+    id: 'add site',
+    kind: 'action',
+    title: t.addSite,
+    words: 'new create website domain install wordpress blog',
+    detail: t.addSiteWith,
+    needs: rightTo('sites:write').needs,
+    run: () => openDialog({ what: 'site' }),
   };
   const leave: PaletteEntry = {
     id: 'log out',
     kind: 'action',
     title: texts.shell.logOut,
-    words: 'leave exit sign off',
+    words: 'logout leave exit sign off',
     detail: '',
     run: () => void logOut(),
   };
@@ -156,8 +168,10 @@ export function usePaletteEntries(openDialog: (asked: Asked) => void): PaletteEn
     ...hosted,
     addNode,
     addService,
+    addSite,
     ...actions,
     ...drains,
     leave,
+    ...siteTabs,
   ].filter(({ needs = null }) => needs === null);
 }

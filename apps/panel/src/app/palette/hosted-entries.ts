@@ -22,7 +22,7 @@ export function useHostedEntries() {
     kind: 'site' as const,
     title,
     detail: status.reason,
-    words: [kinds.site, name, ...spec.domains, 'domain certificate quota'].join(' '),
+    words: [kinds.site, name, ...spec.domains, 'domain certificate quota wp-admin suspend'].join(' '),
     run: () => void navigate({ to: '/sites/$siteId', params: { siteId: id } }),
   }));
   const lists = [

@@ -19,7 +19,7 @@ interface PaletteProps {
 export function Palette({ onClose, onAsk }: PaletteProps): ReactElement {
   const [typed, setTyped] = useState('');
   const [active, setActive] = useState(0);
-  const found = rank(usePaletteEntries(onAsk), typed, SHOWN);
+  const found = rank(usePaletteEntries(typed, onAsk), typed, SHOWN);
   const present = Math.min(active, found.length - 1);
   useEffect(() => {
     // The braces matter: in Chrome `scrollIntoView` returns a promise, which React would call as the cleanup function.
@@ -68,6 +68,7 @@ export function Palette({ onClose, onAsk }: PaletteProps): ReactElement {
               key={entry.id}
               id={optionId(index)}
               role="option"
+              data-entry={entry.id}
               aria-selected={index === present}
               className="palette-entry"
               onClick={() => choose(entry)}

@@ -22,12 +22,15 @@ function fitness({ title, words }: Findable, asked: readonly string[]): number |
   return sum;
 }
 
-/** Returns the matching entries, best first. Entries with equal scores keep their order. */
-export function rank<F extends Findable>(all: readonly F[], typed: string, limit: number): F[] {
-  const asked = typed
+export const splitWords = (typed: string): string[] =>
+  typed
     .toLowerCase()
     .split(/[\s?]+/)
     .filter((word) => word !== '');
+
+/** Returns the matching entries, best first. Entries with equal scores keep their order. */
+export function rank<F extends Findable>(all: readonly F[], typed: string, limit: number): F[] {
+  const asked = splitWords(typed);
   return all
     .flatMap((one) => {
       const fit = fitness(one, asked);

@@ -1,3 +1,2 @@
 /** The tabs of the settings page, as they are named in the URL. */
 export const SETTINGS_TABS = ['changes', 'directors', 'kernel', 'webhooks', 'users', 'manager'] as const;
-export type SettingsTab = (typeof SETTINGS_TABS)[number];

@@ -1,5 +1,4 @@
-import { Tab, Tabs, TabTitleText } from '@patternfly/react-core';
-import { useNavigate, useSearch } from '@tanstack/react-router';
+import { useMatch } from '@tanstack/react-router';
 import type { ReactElement } from 'react';
 import { useMay } from '../../api/session.js';
 import { SETTINGS_TABS } from './settings-tabs.js';
@@ -13,12 +12,10 @@ import { UserSources } from '../access/sources/user-sources.js';
 import { ManagerCards } from './manager-cards.js';
 import { Webhooks } from '../monitoring/webhooks/webhooks.js';
 
-const t = texts.settings;
-
-/** The settings page. The selected tab is kept in the URL, so that it can be linked to. */
+/** The pages below `/settings`. */
 export function SettingsPage(): ReactElement {
-  const { tab = 'changes' } = useSearch({ from: '/settings' });
-  const navigate = useNavigate();
+  const { routeId } = useMatch({ strict: false });
+  const tab = SETTINGS_TABS.find((one) => routeId === `/settings/${one}`) ?? 'changes';
   const mayHooks = useMay('webhooks:read');
   const mayUsers = useMay('users:read');
   const bodies = {
@@ -29,22 +26,5 @@ export function SettingsPage(): ReactElement {
     users: mayUsers ? <UserSources /> : <Closed scope="users:read" about={texts.userSources.about} />,
     manager: <ManagerCards />,
   };
-  return (
-    <Page title={t.title} about={t.about}>
-      <Tabs
-        aria-label={t.title}
-        activeKey={tab}
-        onSelect={(_event, key) => {
-          const next = SETTINGS_TABS.find((one) => one === key);
-          if (next !== undefined) void navigate({ to: '/settings', search: { tab: next } });
-        }}
-      >
-        {SETTINGS_TABS.map((one) => (
-          <Tab key={one} eventKey={one} title={<TabTitleText>{t.tabs[one]}</TabTitleText>}>
-            {one === tab && <div className="below">{bodies[one]}</div>}
-          </Tab>
-        ))}
-      </Tabs>
-    </Page>
-  );
+  return <Page title={texts.settings.tabs[tab]}>{bodies[tab]}</Page>;
 }

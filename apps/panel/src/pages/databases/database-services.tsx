@@ -61,7 +61,7 @@ const COLUMNS: readonly Column<Service>[] = [
   },
 ];
 
-function ServiceForm({ present, onClose }: { present: Service | null; onClose: () => void }): ReactElement {
+export function ServiceForm({ present, onClose }: { present: Service | null; onClose: () => void }): ReactElement {
   const before = present?.spec;
   const [place, setPlace] = useState<'cluster' | 'external'>(before?.external ? 'external' : 'cluster');
   const [draft, setDraft] = useState({

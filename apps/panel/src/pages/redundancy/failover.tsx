@@ -109,9 +109,7 @@ export function FailoverPage(): ReactElement {
         </Loaded>
         {data !== undefined && <FailoverSettings spec={data.spec} status={data.status} />}
         <p>
-          <Link to="/settings" search={{ tab: 'directors' }}>
-            {t.toDirectors}
-          </Link>
+          <Link to="/settings/directors">{t.toDirectors}</Link>
         </p>
       </div>
       {asked === 'settings' && data !== undefined && <SettingsDialog present={data} onClose={close} />}

@@ -43,6 +43,9 @@ export const happenings = {
   },
   notification: {
     open: 'Notifications',
+    edit: 'Edit notifications',
+    nobody: 'Nobody is notified of alarms',
+    trapsTo: 'SNMP traps to',
     title: 'Alarm notifications',
     about: 'Choose who is notified of alarms. SMS are sent through any working gateway of the cluster.',
     save: 'Save',

@@ -3,8 +3,6 @@ import { counted } from '../counted.js';
 /** English texts for cluster settings, webhooks and policies. */
 export const settings = {
   settings: {
-    title: 'Settings',
-    about: 'Configure change control, directors, webhooks, user sources and the manager.',
     save: 'Save',
     saved: 'Saved',
     noChange: 'Change a value first.',

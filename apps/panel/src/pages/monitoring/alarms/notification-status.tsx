@@ -1,5 +1,5 @@
 import { Alert } from '@patternfly/react-core';
-import { useQuery } from '@tanstack/react-query';
+import { queryOptions, useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { answerOf, api } from '../../../api/client.js';
 import { texts } from '../../../texts/index.js';
@@ -7,13 +7,15 @@ import { exactly } from '../../../texts/times.js';
 
 const t = texts.notification;
 
+export const notificationQuery = queryOptions({
+  queryKey: ['alarms', 'notification', 'status'],
+  queryFn: () => answerOf(api.GET('/api/v1/alarms/notification')),
+  refetchInterval: 15_000,
+});
+
 /** Shows a notice when alarms are not reaching people, because they are muted or a notification channel is failing. */
 export function NotificationStatus(): ReactElement | null {
-  const { data } = useQuery({
-    queryKey: ['alarms', 'notification', 'status'],
-    queryFn: () => answerOf(api.GET('/api/v1/alarms/notification')),
-    refetchInterval: 15_000,
-  });
+  const { data } = useQuery(notificationQuery);
   if (data === undefined) return null;
   const { mutedUntil, waiting } = data.status;
   return (

@@ -19,6 +19,7 @@ import { Loaded, Page } from '../../../ui/page.js';
 import { type ObservedState, shownNodeState, type ShownState } from '../../../ui/shown-state.js';
 import { StateLabel } from '../../../ui/state-label.js';
 import { span, useNow } from '../../../ui/time.js';
+import { ChecklistReminder } from '../checklist/reminder.js';
 import { AttentionList } from './attention-list.js';
 import { summarizeDirectors } from './directors.js';
 import { FirstRun } from './first-run.js';
@@ -178,6 +179,7 @@ export function DashboardPage(): ReactElement {
             <Numbers />
             {isTopPainted && (
               <>
+                <ChecklistReminder />
                 <ServiceGrid />
                 <LatestEvents />
                 <Contained>

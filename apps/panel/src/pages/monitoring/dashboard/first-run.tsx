@@ -1,8 +1,9 @@
 import { Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { CheckCircleIcon } from '@patternfly/react-icons';
 import { useNavigate } from '@tanstack/react-router';
-import type { ReactElement } from 'react';
+import type { ReactElement, ReactNode } from 'react';
 import type { Scope } from '../../../api/right.js';
+import { useUses } from '../../../api/uses.js';
 import { texts } from '../../../texts/index.js';
 import { ActionButton } from '../../../ui/action-button.js';
 
@@ -17,9 +18,11 @@ interface StepProps {
   readonly isDone: boolean;
   readonly isNext: boolean;
   readonly onDo: () => void;
+  /** Further buttons. */
+  readonly children?: ReactNode;
 }
 
-function Step({ number, title, why, label, scope, isDone, isNext, onDo }: StepProps): ReactElement {
+function Step({ number, title, why, label, scope, isDone, isNext, onDo, children }: StepProps): ReactElement {
   return (
     <Card isCompact component="li">
       <CardTitle component="h2">
@@ -37,10 +40,11 @@ function Step({ number, title, why, label, scope, isDone, isNext, onDo }: StepPr
             </span>
           </div>
         ) : (
-          <div>
+          <div className="page-actions">
             <ActionButton scope={scope} variant={isNext ? 'primary' : 'secondary'} onClick={onDo}>
               {label}
             </ActionButton>
+            {children}
           </div>
         )}
       </CardBody>
@@ -54,9 +58,11 @@ interface FirstRunProps {
   readonly hasServices: boolean;
 }
 
-/** The getting-started steps, which are shown until the first service exists. */
-export function FirstRun({ isSetUp, hasNodes, hasServices }: FirstRunProps): ReactElement {
+/** The getting-started steps, which are shown until the first service, store or SMS gateway exists. */
+export function FirstRun({ isSetUp, hasNodes, hasServices }: FirstRunProps): ReactElement | null {
   const navigate = useNavigate();
+  const { hosting, sms } = useUses();
+  if (isSetUp && hasNodes && (hosting || sms)) return null;
   return (
     <section aria-label={t.title} className="first-run">
       <h2>{t.title}</h2>
@@ -91,7 +97,14 @@ export function FirstRun({ isSetUp, hasNodes, hasServices }: FirstRunProps): Rea
           isDone={hasServices}
           isNext={isSetUp && hasNodes && !hasServices}
           onDo={() => void navigate({ to: '/services/new' })}
-        />
+        >
+          <ActionButton scope="sites:write" variant="secondary" onClick={() => void navigate({ to: '/hosting' })}>
+            {t.hostDo}
+          </ActionButton>
+          <ActionButton scope="sms:write" variant="secondary" onClick={() => void navigate({ to: '/sms/overview' })}>
+            {t.smsDo}
+          </ActionButton>
+        </Step>
       </ol>
       {!isSetUp && (
         <p className="soft">
