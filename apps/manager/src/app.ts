@@ -21,6 +21,8 @@ import { StrictValidationPipe } from './platform/http/problems/validation.pipe.j
 import { acceptWholeObjects } from './platform/http/bodies/whole-objects.js';
 import { openApiDocument } from './platform/documentation/openapi-document.js';
 import { measureRequests, ProcessMetrics } from './monitoring/metrics/process-metrics.js';
+import { Transactor } from './platform/database/transactor.js';
+import { offerOwnerWording } from './sites/owner-wording/owner-wording.js';
 import { servePages } from './platform/pages/serve-pages.js';
 import { builtPanel, servePanel } from './platform/pages/serve-panel.js';
 
@@ -49,6 +51,7 @@ export async function createApp(config: ManagerConfig, logger?: LoggerService): 
   protect(fastify, app.get(Authenticator), new FailedAuthentications(config.requestsPerMinute, now));
   limitRate(fastify, config.requestsPerMinute, now);
   negotiateMediaTypes(fastify);
+  offerOwnerWording(fastify, app.get(Transactor));
   answerOptions(fastify);
   acceptWholeObjects(fastify);
   servePanel(fastify, config.panelDir ?? builtPanel());

@@ -1309,6 +1309,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/sites/{id}/activity": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Lists the running and finished operations of a site and its objects, newest first, with their results. */
+        get: operations["siteActivity.list"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/mail-relays": {
         parameters: {
             query?: never;
@@ -9399,6 +9416,27 @@ export interface components {
             days: components["schemas"]["TrafficPeriodView"][];
             /** @description The last 24 months that had traffic, oldest first. */
             months: components["schemas"]["TrafficPeriodView"][];
+        };
+        SiteActivityView: {
+            /** @example database.dump */
+            kind: string;
+            /** @example Dump the database shop_wp */
+            title: string;
+            state: components["schemas"]["OperationState"];
+            /** @description What was done, and where the written and the replaced data is. Empty if `userName` is null. */
+            notes: string[];
+            /** @description Why the operation failed. Null if `userName` is null. */
+            error: components["schemas"]["FailureView"] | null;
+            /** @description The id of the operation. */
+            id: string;
+            /** @description The name of the object, such as a mailbox. Null for the site itself. */
+            objectName: string | null;
+            /** @description Who started the operation. Null if the caller may not read the operation itself. */
+            userName: string | null;
+            /** Format: date-time */
+            createdAt: string;
+            /** @description How long the operation took, or has been running. */
+            durationMs: number;
         };
         MailRelayView: {
             /**
@@ -26218,6 +26256,51 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    "siteActivity.list": {
+        parameters: {
+            query?: {
+                /** @description The maximum number of items to return, up to 500. */
+                limit?: number;
+                /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
+                cursor?: string;
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description A page of objects. The Link header points to the next and previous pages. */
+            200: {
+                headers: {
+                    /** @description rel="next" and rel="prev" (RFC 8288). */
+                    Link?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        items: components["schemas"]["SiteActivityView"][];
+                        page: components["schemas"]["PageLinks"];
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInput"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     "mailRelays.list": {
         parameters: {
             query?: {
@@ -29115,10 +29198,10 @@ export interface operations {
             query?: {
                 /** @description The maximum number of items to return, up to 500. */
                 limit?: number;
-                /** @description The sender's phone number in any common notation, or a part of it. */
-                number?: string;
                 /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
                 cursor?: string;
+                /** @description The sender's phone number in any common notation, or a part of it. */
+                number?: string;
                 /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
                 fields?: string;
             };
@@ -29638,10 +29721,10 @@ export interface operations {
             query?: {
                 /** @description The maximum number of items to return, up to 500. */
                 limit?: number;
-                /** @description The sender's phone number in any common notation, or a part of it. */
-                number?: string;
                 /** @description Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */
                 cursor?: string;
+                /** @description The sender's phone number in any common notation, or a part of it. */
+                number?: string;
                 /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
                 fields?: string;
             };

@@ -21,6 +21,7 @@ import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { OperationsModule } from '../records/operations/operations.module.js';
 import { StoreUsers } from '../storage/stores/store-users.js';
 import { StoresModule } from '../storage/stores/stores.module.js';
+import { SiteActivityController } from './activity/site-activity.controller.js';
 import { ReplacementWatch } from './page-cache/replacement-watch.js';
 import { SiteCachesController } from './page-cache/site-caches.controller.js';
 import { SiteCaches } from './page-cache/site-caches.service.js';
@@ -77,7 +78,7 @@ import { SiteAvailabilities } from './core/site-availabilities.js';
     StoresModule,
     TypeOrmModule.forFeature([SiteEntity]),
   ],
-  controllers: [SitesController, HtaccessController, SiteLogsController, SiteCachesController],
+  controllers: [SitesController, HtaccessController, SiteLogsController, SiteCachesController, SiteActivityController],
   exports: [
     AvailabilityModule,
     Entrances,

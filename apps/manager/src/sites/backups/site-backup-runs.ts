@@ -5,14 +5,13 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { Operation } from '../../records/operations/operation.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
+import { listLogNotes } from '../activity/operation-notes.js';
 import { SitesService } from '../core/sites.service.js';
 import { isOwner } from './grant-limits.js';
 import type { BackupRunsView, BackupRunView } from './site-backup.dto.js';
 
 const SHOWN_RUNS = 3;
 const SHOWN_MS = 7 * 86_400_000;
-/** A node's progress report, or what the manager has done with an address or a zone. */
-const RESULT_LINE = /^(?:\S+: \d+ % |(?=Restore |Skip ))(.*)/s;
 
 /** The restores and extra backups that users have started for a site. */
 @Injectable()
@@ -39,6 +38,6 @@ export class SiteBackupRuns {
 }
 
 function toRunView({ id, title, state, createdAt, log, error }: Operation): BackupRunView {
-  const done = log.flatMap(({ line }) => RESULT_LINE.exec(line)?.[1] ?? []);
+  const done = listLogNotes(log.map(({ line }) => line));
   return { operationId: id, title, state, createdAt, messages: error === null ? done : [...done, error.message] };
 }

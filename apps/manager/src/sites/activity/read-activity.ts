@@ -1,0 +1,70 @@
+import type { EntityManager } from 'typeorm';
+import { KINDS } from '#libs/kinds';
+import type { Actor } from '../../platform/actor/actor.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
+import type { PageQuery } from '../../platform/http/lists/list.dto.js';
+import { type ListRules, type Page, paginate } from '../../platform/http/lists/paginate.js';
+import { OperationEntity } from '../../records/operations/operation.entity.js';
+import { listLogNotes, listResultNotes } from './operation-notes.js';
+import type { SiteActivityView } from './site-activity.dto.js';
+
+const RULES: ListRules<OperationEntity> = {
+  entity: OperationEntity,
+  sortable: { createdAt: 'id' },
+  defaultSort: 'createdAt:desc',
+  hasTags: false,
+};
+const OWNED_TYPES = KINDS.filter(({ owner }) => owner === 'site').map(({ type }) => `'${type}'`);
+/**
+ * Objects are found by the site's name, so that deleted ones are included. An operation that is older than the site
+ * belongs to a purged site of the same name.
+ */
+const OF_SITE = `id = ANY (ARRAY(SELECT o.id FROM site s JOIN operation o ON o.subject_type = 'site' AND o.subject_id = s.id
+    OR o.subject_type IN (${OWNED_TYPES.join()}) AND split_part(o.subject_name, '/', 1) = s.name AND o.created_at >= s.created_at
+  WHERE s.id = ?))`;
+/** Where the files are stored is the provider's business. */
+const WITHOUT_MOVES = { sql: 'kind <> ALL (?)', value: ['site.move', 'site.cancel-move', 'site.release'] };
+const LAST_LINES = `SELECT id, ARRAY(SELECT line FROM operation_log WHERE operation_id = id ORDER BY position DESC LIMIT 200) AS lines
+  FROM unnest($1::char(26)[]) id`;
+
+/** Lists the operations of a site. A customer gets only the title and the state of those that others have started. */
+export async function readActivity(
+  reader: EntityManager,
+  { actor, siteId, now }: { readonly actor: Actor; readonly siteId: string; readonly now: Date },
+  query: PageQuery,
+): Promise<Page<SiteActivityView>> {
+  const isCustomer = actor.role === 'customer';
+  const conditions = [{ sql: OF_SITE, value: siteId, isOwner: true }, ...(isCustomer ? [WITHOUT_MOVES] : [])];
+  const { items, page } = await paginate(reader, RULES, query, conditions);
+  const readable = items.filter((one) =>
+    isCustomer ? one.actor.userId === actor.userId : actor.scopes.has('operations:read'),
+  );
+  const logs = await rowsOf<{ id: string; lines: string[] }>(reader, LAST_LINES, [readable.map(({ id }) => id)]);
+  const linesById = new Map(logs.map(({ id, lines }) => [id, lines.toReversed()]));
+  return {
+    page,
+    items: items.map((operation) => {
+      const lines = linesById.get(operation.id);
+      const details = lines === undefined ? { userName: null, notes: [], error: null } : toDetails(operation, lines);
+      return { ...toSummary(operation, now), ...details };
+    }),
+  };
+}
+
+type Details = Pick<SiteActivityView, 'userName' | 'notes' | 'error'>;
+
+function toSummary(operation: OperationEntity, now: Date): Omit<SiteActivityView, keyof Details> {
+  const { id, kind, title, state, createdAt, finishedAt, subjectType, subjectName } = operation;
+  const objectName = subjectType === 'site' ? null : (subjectName?.replace(/^[^/]*\//, '') ?? null);
+  const durationMs = Math.max(0, (finishedAt ?? now).getTime() - createdAt.getTime());
+  return { id, kind, title, objectName, state, createdAt, durationMs };
+}
+
+function toDetails({ kind, actor, result, warning, error }: OperationEntity, lines: readonly string[]): Details {
+  const notes = [...listLogNotes(lines), ...listResultNotes(kind, result), ...(warning === null ? [] : [warning])];
+  return {
+    userName: actor.userName,
+    notes: [...new Set(notes)],
+    error: error && { code: error.code, message: error.message, hint: error.hint ?? null },
+  };
+}

@@ -1,0 +1,87 @@
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Schemas } from '#libs/api-client';
+import { OperationsService } from '../../../../apps/manager/src/records/operations/operations.service.js';
+import type { ApiClient } from '../../harness/api-client.js';
+import type { TestCluster } from '../../harness/cluster.js';
+import { addOwnedSite, type OwnedSite, requireAccepted, startProvider } from '../../harness/hosting-provider.js';
+import { startOperation } from './start-operation.js';
+
+const JOB = { name: 'nightly', spec: { schedule: '@daily', command: 'true' } };
+
+let cluster: TestCluster;
+let operations: OperationsService;
+let shop: OwnedSite;
+let blog: OwnedSite;
+
+const readPage = async (client: ApiClient, path: string, query = '') =>
+  (await client.get(`${path}/activity${query}`)).body as {
+    items: Schemas['SiteActivityView'][];
+    page: { next: string };
+  };
+const listKinds = async (...request: Parameters<typeof readPage>) =>
+  (await readPage(...request)).items.map(({ kind }) => kind);
+
+beforeAll(async () => {
+  cluster = await startProvider();
+  operations = cluster.manager.app.get(OperationsService);
+  shop = await addOwnedSite(cluster, 'shop');
+  blog = await addOwnedSite(cluster, 'blog');
+});
+afterAll(() => cluster.stop());
+
+it('lists the operations of one site page by page, also those of a deleted object', async () => {
+  const id = await requireAccepted(shop.owner.post('/cron-jobs', { site: 'shop', ...JOB }));
+  await requireAccepted(shop.owner.delete(`/cron-jobs/${id}`));
+  const { items, page } = await readPage(shop.owner, shop.path, '?limit=1');
+  expect(items).toMatchObject([{ kind: 'cron-job.delete', objectName: 'nightly', userName: 'shop' }]);
+  expect(await listKinds(shop.owner, shop.path, `?cursor=${page.next}`)).toEqual([
+    'cron-job.create',
+    'mail-domain.create',
+    'site.create',
+  ]);
+  expect((await blog.owner.get(`${shop.path}/activity`)).status).toBe(403);
+});
+
+it('names the file of a dump, and what it lacks', async () => {
+  const subject = { type: 'database', id: 'orders', name: 'shop/orders' };
+  const id = await startOperation(cluster, shop.owner, { kind: 'database.dump', title: 'Dump', subject });
+  await operations.log(id, 'node-1: 30 % the document is stored');
+  await operations.succeed(id, { file: 'dumps/orders.sql.gz', notes: ['The dump has no routines.'] });
+  const [newest] = (await readPage(shop.owner, shop.path)).items;
+  expect(newest?.notes).toEqual(['The dump is in dumps/orders.sql.gz.', 'The dump has no routines.']);
+});
+
+it("hides moves and the details of an operator's work from the customer", async () => {
+  const subject = { type: 'site', id: shop.id, name: 'shop' };
+  const id = await startOperation(cluster, cluster.admin, { kind: 'backup.create', title: 'Back up', subject });
+  await operations.log(id, 'node-1: 50 % Writing to the vault');
+  await operations.fail(id, { code: 'conflict', message: 'The vault is full.', hint: null });
+  await startOperation(cluster, cluster.admin, { kind: 'site.move', title: 'Move', subject });
+  expect((await readPage(shop.owner, shop.path)).items[0]).toMatchObject({
+    id,
+    state: 'failed',
+    userName: null,
+    notes: [],
+    error: null,
+  });
+  expect((await readPage(cluster.admin, shop.path)).items[1]).toMatchObject({
+    notes: ['Writing to the vault'],
+    error: { message: 'The vault is full.' },
+  });
+});
+
+it('shows nothing of a purged site to the next site of its name', async () => {
+  const { admin } = cluster;
+  await requireAccepted(admin.delete(blog.path));
+  await requireAccepted(admin.post(`${blog.path}/purge`, { confirm: 'blog' }));
+  const id = await requireAccepted(admin.post('/sites', { name: 'blog', spec: { domains: ['other.example'] } }));
+  expect(await listKinds(admin, `/sites/${id}`)).toEqual(['site.create']);
+});
+
+it('rewords messages only for a customer who asks for that', async () => {
+  const readReason = async (client: ApiClient, prefer: string) =>
+    ((await client.call('get', shop.path, { prefer })).body as Schemas['SiteView']).status.reason;
+  expect(await readReason(shop.owner, 'owner-wording')).not.toContain('node-1');
+  expect(await readReason(shop.owner, 'wait=1')).toContain('node-1');
+  expect(await readReason(cluster.admin, 'owner-wording')).toContain('node-1');
+});
