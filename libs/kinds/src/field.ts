@@ -5,6 +5,8 @@ interface FieldBase {
   readonly help: string;
   /** Whether lists show the field. */
   readonly isColumn?: boolean;
+  /** Few users set the field, so the form shows it under "More settings". It needs a default. */
+  readonly isRare?: boolean;
 }
 
 /** One line of text. */
@@ -49,6 +51,8 @@ export interface ChoiceField extends FieldBase {
 /** A password or key. The manager stores it encrypted and never returns it. */
 export interface SecretField extends FieldBase {
   readonly type: 'secret';
+  /** Replaces `help` in the form, where nobody enters a hash. */
+  readonly formHelp?: string;
   readonly minLength: number;
   readonly maxLength: number;
   /** If the user enters no secret for a new object, the command line and the panel generate one and show it once. */

@@ -19,6 +19,8 @@ export interface Kind {
   readonly scope: ScopeArea;
   /** A name for the examples in the API reference and in messages. */
   readonly exampleName?: string;
+  /** Set if a cluster has at most one such object. The form then uses `exampleName` instead of asking for a name. */
+  readonly isSingle?: boolean;
   /** Set if each object belongs to a site. It then has the site's grants, and is removed and restored with the site. */
   readonly owner?: 'site';
   /** The most objects of this kind that one site may own. */

@@ -1,5 +1,5 @@
 import { Checkbox } from '@patternfly/react-core';
-import { useEffect, useId, useState, type ReactElement } from 'react';
+import { useEffect, useId, useState, type ReactElement, type ReactNode } from 'react';
 import type { NamedObject } from '#libs/api-client/browser';
 import { defaultOf, type Field, fieldsOf, type ListedKind } from '#libs/kinds';
 import { texts } from '../texts/index.js';
@@ -11,6 +11,7 @@ import { oneTimePassword } from '../ui/secret/one-time-password.js';
 import { SecretDialog } from '../ui/secret/secret-dialog.js';
 import { type Draft, draftOf, specOf } from './field-drafts.js';
 import { KindForm } from './kind-form.js';
+import { ReferenceInput } from './reference-input.js';
 
 const t = texts.kinds;
 
@@ -19,11 +20,12 @@ interface InputProps {
   readonly field: Field;
   readonly value: string;
   readonly isNew: boolean;
+  readonly siteId?: string | undefined;
   readonly onChange: (value: string) => void;
 }
 
 /** The input for one field, for forms that arrange the fields themselves. */
-export function FieldInput({ name, field, value, isNew, onChange }: InputProps): ReactElement {
+export function FieldInput({ name, field, value, isNew, siteId, onChange }: InputProps): ReactElement {
   const id = useId();
   const { label, help } = field;
   const common = { label, help, value, onChange, pointer: `/spec/${name}`, isRequired: defaultOf(field) === undefined };
@@ -60,11 +62,13 @@ export function FieldInput({ name, field, value, isNew, onChange }: InputProps):
     case 'choice':
       return <Choice {...common} options={field.choices.map((choice) => [choice, choice] as const)} />;
     case 'reference':
-      return <TextField {...common} help={field.isList === true ? `${help} ${t.commaSeparated}` : help} />;
+      return (
+        <ReferenceInput field={field} siteId={siteId} pointer={common.pointer} value={value} onChange={onChange} />
+      );
     case 'secret': {
       const isEntered = isNew && field.isGenerated !== true;
       const isRequired = isEntered && field.isOptional !== true;
-      const advice = isEntered ? help : `${help} ${isNew ? t.generateSecret : t.keepSecret}`;
+      const advice = isEntered ? help : `${field.formHelp ?? help} ${isNew ? t.generateSecret : t.keepSecret}`;
       return (
         <TextField {...common} help={advice} isRequired={isRequired} type="password" autoComplete="new-password" />
       );
@@ -76,14 +80,26 @@ interface FieldsFormProps {
   readonly kind: ListedKind;
   /** The id of the site that will own a new object. */
   readonly siteId?: string;
-  /** The label and the help of the name, if it is something more specific, such as an address. */
-  readonly naming?: { readonly name: string; readonly nameHelp: string };
+  /** The name, if it cannot change or the inputs in `children` ask for it. */
+  readonly fixedName?: string;
+  readonly children?: ReactNode;
+  /** Further fields to show under "More settings". */
+  readonly rareFields?: readonly string[];
+  readonly prepare?: () => Promise<void>;
+  /** Renders the dialog that follows the form. It gets the generated secrets, by label. */
+  readonly renderResult?: (secrets: Readonly<Record<string, string>>) => ReactElement;
   readonly present: (NamedObject & { readonly spec: object }) | null;
   readonly onClose: () => void;
 }
 
 /** The default form of a kind, with an input for each of its fields. */
-export function FieldsForm({ onClose, naming, ...form }: FieldsFormProps): ReactElement {
+export function FieldsForm({
+  onClose,
+  children,
+  rareFields = [],
+  renderResult,
+  ...form
+}: FieldsFormProps): ReactElement {
   const { kind, present } = form;
   const [draft, setDraft] = useState<Draft>(() => draftOf(kind, present?.spec ?? null));
   const [spares] = useState(() => fieldsOf(kind).map(() => oneTimePassword()));
@@ -94,32 +110,44 @@ export function FieldsForm({ onClose, naming, ...form }: FieldsFormProps): React
       ? [{ name, label: field.label, secret: spares[index]?.slice(0, field.maxLength) ?? '' }]
       : [],
   );
-  const mustShowSecrets = isSaved && generated.length > 0;
+  const hasResult = isSaved && (generated.length > 0 || renderResult !== undefined);
   useEffect(() => {
-    if (isClosed && !mustShowSecrets) onClose();
-  }, [isClosed, mustShowSecrets, onClose]);
-  if (mustShowSecrets) {
+    if (isClosed && !hasResult) onClose();
+  }, [isClosed, hasResult, onClose]);
+  if (hasResult) {
     const secrets = Object.fromEntries(generated.map(({ label, secret }) => [label, secret]));
-    return <SecretDialog title={t.of(kind).addTitle} why={t.secretWhy} secrets={secrets} onClose={onClose} />;
+    return (
+      renderResult?.(secrets) ?? (
+        <SecretDialog title={t.of(kind).addTitle} why={t.secretWhy} secrets={secrets} onClose={onClose} />
+      )
+    );
   }
-  return (
-    <KindForm
-      {...form}
-      words={{ ...t.of(kind), name: t.name, ...naming }}
-      spec={{ ...specOf(kind, draft), ...Object.fromEntries(generated.map(({ name, secret }) => [name, secret])) }}
-      onSaved={() => setSaved(true)}
-      onClose={() => setClosed(true)}
-    >
-      {fieldsOf(kind).map(([name, field]) => (
+  const renderInputs = (areRare: boolean): ReactElement[] =>
+    fieldsOf(kind)
+      .filter(([name, field]) => (field.isRare ?? rareFields.includes(name)) === areRare)
+      .map(([name, field]) => (
         <FieldInput
           key={name}
           name={name}
           field={field}
           value={draft[name] ?? ''}
           isNew={present === null}
-          onChange={(value) => setDraft({ ...draft, [name]: value })}
+          siteId={form.siteId}
+          onChange={(value) => setDraft((before) => ({ ...before, [name]: value }))}
         />
-      ))}
+      ));
+  const rareInputs = renderInputs(true);
+  return (
+    <KindForm
+      {...form}
+      words={{ ...t.of(kind), name: t.name }}
+      spec={{ ...specOf(kind, draft), ...Object.fromEntries(generated.map(({ name, secret }) => [name, secret])) }}
+      onSaved={() => setSaved(true)}
+      onClose={() => setClosed(true)}
+      more={rareInputs.length > 0 ? rareInputs : undefined}
+    >
+      {children}
+      {renderInputs(false)}
     </KindForm>
   );
 }

@@ -29,6 +29,8 @@ interface KindFormProps<Spec> {
   readonly isFit?: boolean;
   /** Reads the fields that are only available asynchronously, such as the contents of a chosen file. */
   readonly readMore?: () => Promise<Partial<Spec>>;
+  /** Creates something that the new object depends on. Until then, the form cannot be checked with a dry run. */
+  readonly prepare?: () => Promise<void>;
   readonly onSaved?: () => void;
   readonly onClose: () => void;
   readonly children: ReactNode;
@@ -39,13 +41,14 @@ interface KindFormProps<Spec> {
 /** The common dialog for creating or editing an object of any kind. */
 export function KindForm<Spec extends object>(props: KindFormProps<Spec>): ReactElement {
   const { kind, siteId, words, present, spec, isFit = true, readMore, onSaved, onClose, children, more } = props;
-  const [name, setName] = useState(present?.name ?? '');
+  const [name, setName] = useState(present?.name ?? (kind.isSingle === true ? kind.exampleName : ''));
   const body = { name: props.fixedName ?? name.trim(), spec };
   const { dialog, patchOf } = useTwoEditors(present, body);
   const trackOperation = useTrackOperation();
   const toasts = useToasts();
   const client = objectClient(api, kind.path);
   const save = async (attempt: Attempt) => {
+    await props.prepare?.();
     const read = await readMore?.();
     if (present !== null) {
       const patch = patchOf(attempt);
@@ -61,7 +64,7 @@ export function KindForm<Spec extends object>(props: KindFormProps<Spec>): React
       submit={texts.kinds.save}
       isFit={body.name !== '' && isFit}
       send={save}
-      trial={save}
+      {...(props.prepare === undefined && { trial: save })}
       onDone={({ operation, hint }) => {
         trackOperation(operation);
         onSaved?.();
@@ -69,7 +72,7 @@ export function KindForm<Spec extends object>(props: KindFormProps<Spec>): React
       }}
       onClose={onClose}
     >
-      {props.fixedName === undefined && (
+      {props.fixedName === undefined && kind.isSingle !== true && (
         <TextField
           label={words.name}
           help={words.nameHelp}

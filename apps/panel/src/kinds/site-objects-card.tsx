@@ -5,6 +5,7 @@ import { type NamedObject, objectClient, type Schemas } from '#libs/api-client/b
 import { fieldsOf, type ListedKind } from '#libs/kinds';
 import { answerOf, api } from '../api/client.js';
 import { grantedSite } from '../api/hosting.js';
+import { useIsCustomer } from '../api/session.js';
 import { texts } from '../texts/index.js';
 import { useDebounced } from '../ui/debounced.js';
 import { Loaded } from '../ui/page.js';
@@ -23,7 +24,7 @@ const POLL_MS = 5_000;
 const TYPING_MS = 250;
 
 /** The columns have no `value`, so the table does not offer to sort a list of which it has only a part. */
-function fieldColumns(kind: ListedKind): Column<Owned>[] {
+function fieldColumns(kind: ListedKind, omitsRare = false): Column<Owned>[] {
   const shown = (value: unknown): ReactNode => {
     if (value === null) return <span className="soft">{t.hidden}</span>;
     return typeof value === 'boolean' ? (value ? t.yes : t.no) : textOfValue(value);
@@ -31,7 +32,7 @@ function fieldColumns(kind: ListedKind): Column<Owned>[] {
   return [
     { heading: t.name, cell: ({ name }) => <strong>{name}</strong> },
     ...fieldsOf(kind)
-      .filter(([, field]) => field.isColumn === true)
+      .filter(([, field]) => field.isColumn === true && !(omitsRare && field.isRare === true))
       .map(([name, { label }]) => ({
         heading: label,
         isProse: true,
@@ -82,6 +83,7 @@ export function SiteObjectsCard<Row extends Owned>(props: SiteObjectsCardProps<R
     ((present, onClose) => <FieldsForm kind={kind} siteId={site.id} present={present} onClose={onClose} />);
   const grant = props.isForOperators === true ? {} : { granted: grantedSite(site) };
   const actions = useKindActions({ kind, words, rows, form, ...grant });
+  const isCustomer = useIsCustomer();
   const isArchived = site.spec.state === 'archived';
   const isSearched = find !== '' || q !== '' || list.isPlaceholderData;
   const buttons = (row: Row): ReactNode => (
@@ -104,7 +106,7 @@ export function SiteObjectsCard<Row extends Owned>(props: SiteObjectsCardProps<R
             ) : (
               <ColumnTable<Row>
                 label={words.title}
-                columns={[...fieldColumns(kind), ...moreColumns]}
+                columns={[...fieldColumns(kind, isCustomer), ...moreColumns]}
                 rows={rows}
                 keyOf={({ id }) => id}
                 buttons={buttons}

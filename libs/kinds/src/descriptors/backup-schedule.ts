@@ -7,6 +7,7 @@ export const backupSchedule = defineKind({
   path: '/api/v1/backup-schedules',
   scope: 'storage',
   exampleName: 'nightly',
+  isSingle: true,
   fields: {
     time: {
       type: 'text',

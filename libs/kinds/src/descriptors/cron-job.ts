@@ -40,6 +40,7 @@ export const cronJob = defineKind({
       min: 1,
       max: 86_400,
       default: 3600,
+      isRare: true,
     },
     enabled: {
       type: 'boolean',

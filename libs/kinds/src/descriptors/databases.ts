@@ -27,6 +27,7 @@ export const database = defineKind({
       help: 'Needed only for the first database of a site, and only if the cluster has several database services.',
       isOptional: true,
       isColumn: true,
+      isRare: true,
     },
     quotaMegabytes: {
       type: 'integer',
@@ -53,6 +54,7 @@ export const databaseUser = defineKind({
       type: 'secret',
       label: 'Password',
       help: 'The password, or its hash from another server, which is * and 40 hexadecimal digits.',
+      formHelp: 'At least 8 characters.',
       minLength: 8,
       maxLength: 128,
       isGenerated: true,

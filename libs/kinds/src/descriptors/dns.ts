@@ -7,6 +7,7 @@ export const dnsService = defineKind({
   path: '/api/v1/dns-services',
   scope: 'sites',
   exampleName: 'main',
+  isSingle: true,
   fields: {
     addresses: {
       type: 'text',
@@ -39,6 +40,7 @@ export const dnsService = defineKind({
       example: '198.51.100.53',
       default: '',
       isColumn: true,
+      isRare: true,
     },
     keyName: {
       type: 'text',
@@ -46,6 +48,7 @@ export const dnsService = defineKind({
       help: 'The name of the TSIG key, which must be the same on the secondaries.',
       example: 'transfer',
       default: 'directorate',
+      isRare: true,
     },
     keySecret: {
       type: 'secret',
@@ -54,6 +57,7 @@ export const dnsService = defineKind({
       minLength: 24,
       maxLength: 200,
       isOptional: true,
+      isRare: true,
     },
   },
 });

@@ -7,6 +7,7 @@ export const mailRelay = defineKind({
   path: '/api/v1/mail-relays',
   scope: 'sites',
   exampleName: 'provider',
+  isSingle: true,
   fields: {
     host: {
       type: 'text',
@@ -54,6 +55,7 @@ export const mailRelay = defineKind({
       help: 'The address for bounces of all sites. Without it, each site uses an address in its own domain.',
       example: 'bounces@example.net',
       default: '',
+      isRare: true,
     },
   },
 });

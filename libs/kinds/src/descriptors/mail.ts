@@ -7,6 +7,7 @@ export const mailService = defineKind({
   path: '/api/v1/mail-services',
   scope: 'sites',
   exampleName: 'main',
+  isSingle: true,
   fields: {
     hostName: {
       type: 'text',
@@ -29,6 +30,7 @@ export const mailService = defineKind({
       help: 'Behind 1:1 NAT: the address at which the internet reaches the service. A node address brings its own.',
       example: '203.0.113.25',
       default: '',
+      isRare: true,
     },
     store: {
       type: 'reference',
@@ -75,6 +77,7 @@ export const mailDomain = defineKind({
       help: 'Mail for these addresses is refused although the domain has a catch-all.',
       example: 'former@shop.example',
       default: '',
+      isRare: true,
     },
   },
 });
@@ -93,6 +96,7 @@ export const mailbox = defineKind({
       type: 'secret',
       label: 'Password',
       help: 'The password, or its MD5, SHA-256, SHA-512 or bcrypt hash from the password file of another server.',
+      formHelp: 'At least 8 characters.',
       minLength: 8,
       maxLength: 200,
       isGenerated: true,
@@ -113,6 +117,7 @@ export const mailbox = defineKind({
       min: 0,
       max: 1_000_000,
       default: 100,
+      isRare: true,
     },
     replyText: {
       type: 'text',
@@ -128,6 +133,7 @@ export const mailbox = defineKind({
       help: 'By default, the reply repeats the subject of the message.',
       example: 'Out of office',
       default: '',
+      isRare: true,
     },
     layout: {
       type: 'choice',
@@ -135,6 +141,7 @@ export const mailbox = defineKind({
       label: 'Layout',
       help: 'How mail clients see a subfolder: Work.2026 with dots, Work/2026 with slashes, or INBOX.Work.2026 with cpanel. After a change, clients download their mail again.',
       default: 'dots',
+      isRare: true,
     },
   },
 });

@@ -50,6 +50,7 @@ export const redirect = defineKind({
         on: ['--keep-path', 'append what follows the prefix to the target (the default)'],
         off: ['--drop-path', 'send all paths below the prefix to the same target'],
       },
+      isRare: true,
     },
     keepsQuery: {
       type: 'boolean',
@@ -60,6 +61,7 @@ export const redirect = defineKind({
         on: ['--keep-query', 'append the query string to the target (the default)'],
         off: ['--drop-query', 'drop the query string'],
       },
+      isRare: true,
     },
   },
 });

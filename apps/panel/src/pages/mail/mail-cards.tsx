@@ -5,12 +5,14 @@ import type { Schemas } from '#libs/api-client/browser';
 import { kindOf } from '#libs/kinds';
 import { useHasAccount } from '../../api/accounts.js';
 import { answerOf, api } from '../../api/client.js';
-import { FieldsForm } from '../../kinds/fields-form.js';
-import type { RenderForm } from '../../kinds/kind-actions.js';
+import { useMay } from '../../api/session.js';
 import { SiteObjectsCard } from '../../kinds/site-objects-card.js';
 import { texts } from '../../texts/index.js';
+import { Loaded } from '../../ui/page.js';
 import type { Column } from '../../ui/table/columns.js';
 import { STATE_COLUMN } from '../../ui/table/state-column.js';
+import { ClientSettingsDialog } from './client-settings-dialog.js';
+import { AddressForm, MailDomainForm } from './mail-forms.js';
 import { MailSettingsCard } from './mail-settings-card.js';
 import { StoredMailCard } from './stored-mail-card.js';
 
@@ -26,29 +28,54 @@ const MAILBOX_COLUMNS: readonly Column<Mailbox>[] = [
   STATE_COLUMN,
 ];
 
-/** The mail domains on the page of a site and, once it has one, its mailboxes and forwarders. */
-export function MailCards({ site }: { site: Schemas['SiteView'] }): ReactElement {
+function Cards({ site, domains }: { site: Schemas['SiteView']; domains: readonly Domain[] }): ReactElement {
   const [openedId, setOpenedId] = useState<string | null>(null);
-  const domains = useQuery({
-    queryKey: ['mail-domain', 'all', site.id],
-    queryFn: () => answerOf(api.GET('/api/v1/mail-domains', { params: { query: { site: site.id, limit: 100 } } })),
-    refetchInterval: POLL_MS,
-  }).data?.items;
+  const [connected, setConnected] = useState<string | null>(null);
   const hasAccount = useHasAccount();
-  const opened = domains?.find(({ id }) => id === openedId);
-  const propsOf = (type: keyof typeof t.naming) => {
-    const kind = kindOf(type);
-    const form: RenderForm<Domain | Mailbox | Forwarder> = (present, onClose) => (
-      <FieldsForm kind={kind} siteId={site.id} naming={t.naming[type]} present={present} onClose={onClose} />
-    );
-    return { kind, site, form, moreColumns: [STATE_COLUMN] };
-  };
+  const mayAddDomains = useMay('sites:write') || hasAccount;
+  const opened = domains.find(({ id }) => id === openedId);
+  const addable = site.spec.domains.filter(
+    (domain) => mayAddDomains && !domain.startsWith('*') && !domains.some(({ name }) => name === domain),
+  );
+  const form = { siteId: site.id, domains, addable };
   return (
     <>
+      {domains.length + addable.length > 0 && (
+        <>
+          <SiteObjectsCard<Mailbox>
+            kind={kindOf('mailbox')}
+            site={site}
+            about={t.aboutMailboxes}
+            moreColumns={MAILBOX_COLUMNS}
+            moreButtons={({ name }) => (
+              <Button
+                variant="link"
+                size="sm"
+                aria-label={texts.mailAddresses.connectTo(name)}
+                onClick={() => setConnected(name)}
+              >
+                {texts.mailAddresses.connect}
+              </Button>
+            )}
+            form={(present, onClose) => <AddressForm {...form} type="mailbox" present={present} onClose={onClose} />}
+          />
+          <SiteObjectsCard<Forwarder>
+            kind={kindOf('mail-forwarder')}
+            site={site}
+            about={t.aboutForwarders}
+            moreColumns={[STATE_COLUMN]}
+            form={(present, onClose) => (
+              <AddressForm {...form} type="mail-forwarder" present={present} onClose={onClose} />
+            )}
+          />
+        </>
+      )}
       <SiteObjectsCard<Domain>
-        {...propsOf('mail-domain')}
-        about={t.aboutDomains}
+        kind={kindOf('mail-domain')}
+        site={site}
+        about={mayAddDomains ? t.aboutDomains : t.askForDomain}
         isForOperators={!hasAccount}
+        moreColumns={[STATE_COLUMN]}
         moreButtons={({ id, name }) => (
           <Button
             variant="link"
@@ -60,15 +87,23 @@ export function MailCards({ site }: { site: Schemas['SiteView'] }): ReactElement
             {t.settings}
           </Button>
         )}
+        form={(present, onClose) => <MailDomainForm {...form} present={present} onClose={onClose} />}
       />
       {opened !== undefined && <MailSettingsCard key={opened.id} site={site} domain={opened} />}
-      {domains !== undefined && domains.length > 0 && (
-        <>
-          <SiteObjectsCard<Mailbox> {...propsOf('mailbox')} about={t.aboutMailboxes} moreColumns={MAILBOX_COLUMNS} />
-          <SiteObjectsCard<Forwarder> {...propsOf('mail-forwarder')} about={t.aboutForwarders} />
-          <StoredMailCard site={site} />
-        </>
+      {domains.length > 0 && <StoredMailCard site={site} />}
+      {connected !== null && (
+        <ClientSettingsDialog address={connected} domains={domains} onClose={() => setConnected(null)} />
       )}
     </>
   );
+}
+
+/** The mailboxes, forwarders and mail domains of a site. */
+export function MailCards({ site }: { site: Schemas['SiteView'] }): ReactElement {
+  const domains = useQuery({
+    queryKey: ['mail-domain', 'all', site.id],
+    queryFn: () => answerOf(api.GET('/api/v1/mail-domains', { params: { query: { site: site.id, limit: 100 } } })),
+    refetchInterval: POLL_MS,
+  });
+  return <Loaded query={domains}>{({ items }) => <Cards site={site} domains={items} />}</Loaded>;
 }

@@ -17,6 +17,8 @@ export const kinds = {
     inSeconds: (label: string) => `${label} in seconds`,
     more: 'Show more',
     noMatch: 'No name contains this text.',
+    notSet: 'Not set',
+    noneYet: 'There are none yet.',
     hidden: 'Hidden',
     of: ({ noun, plural }: Kind) => ({
       title: capitalize(plural),

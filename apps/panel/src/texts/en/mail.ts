@@ -28,17 +28,10 @@ export const mail = {
     time: 'Time',
     node: 'Node',
     line: 'Event',
-    aboutDomains: "An operator can add one of the site's domains to the cluster's mail service.",
+    aboutDomains: 'The first mailbox of a domain adds it here.',
+    askForDomain: 'Ask your provider to turn on mail for one of your domains. You can then add mailboxes here.',
     aboutMailboxes: 'Mail clients log in with the address of a mailbox and its password.',
     aboutForwarders: 'A forwarder passes the mail for an address on to other addresses.',
-    naming: {
-      'mail-domain': { name: 'Domain', nameHelp: "One of the site's domains, in lower case. It cannot be changed." },
-      mailbox: { name: 'Address', nameHelp: 'Such as info@shop.example, in lower case. It cannot be changed.' },
-      'mail-forwarder': {
-        name: 'Address',
-        nameHelp: 'Such as sales@shop.example. Use *@shop.example for all addresses that do not exist.',
-      },
-    },
     settings: 'Settings',
     settingsOf: (domain: string) => `Mail settings of ${domain}`,
     clients: (hostName: string) =>

@@ -1,5 +1,27 @@
 /** English texts for the messages in mailboxes, and for blocked logins. */
 export const mailboxes = {
+  mailAddresses: {
+    address: 'Address',
+    domain: 'Domain',
+    domainHelp: 'The list has the domains of the site that are not mail domains yet.',
+    help: {
+      mailbox: 'The address cannot be changed later.',
+      'mail-forwarder': 'Enter * for all addresses that do not exist.',
+    },
+    firstAddress: (domain: string) =>
+      `This is the first address in ${domain}, so saving also turns on mail for that domain.`,
+    domainAdded: (domain: string) => `${domain} is now a mail domain`,
+    publishRecords: 'Its settings list the DNS records that it needs.',
+    connect: 'Connect',
+    connectTo: (address: string) => `Connect to ${address}`,
+    userName: 'User name',
+    server: 'Server',
+    incoming: 'Incoming mail',
+    incomingPorts: 'IMAP on port 993 or POP3 on port 995, with SSL/TLS',
+    outgoing: 'Outgoing mail',
+    outgoingPorts: 'SMTP on port 465, with SSL/TLS',
+    close: 'Close',
+  },
   mailboxes: {
     mailbox: 'Mailbox',
     clientName: (name: string) => `They can also use the name ${name}.`,

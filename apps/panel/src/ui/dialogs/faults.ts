@@ -4,6 +4,9 @@ import { capital, plainPointer, withHint } from '../advice.js';
 
 export const FaultsContext = createContext<readonly ProblemFault[]>([]);
 
+/** Fields report their pointer here when the user edits them. */
+export const EditedContext = createContext<(pointer: string) => void>(() => undefined);
+
 export const faultsOf = (error: Error | null): readonly ProblemFault[] =>
   error instanceof ApiProblem ? error.faults : [];
 

@@ -1,8 +1,8 @@
 import { FormGroup, FormHelperText, HelperText, HelperTextItem, TextInput } from '@patternfly/react-core';
-import { useId, type ReactElement, type ReactNode } from 'react';
+import { useContext, useId, type ReactElement, type ReactNode } from 'react';
 import { texts } from '../../texts/index.js';
 import { useLabelAt } from '../field-labels.js';
-import { useFault } from './faults.js';
+import { EditedContext, useFault } from './faults.js';
 import { useFieldCheck } from './field-checks.js';
 
 interface FieldProps {
@@ -23,9 +23,14 @@ export function Field({ label, help, pointer, fault = null, isRequired = false, 
   const refused = useFault(pointer);
   const tried = useFieldCheck(pointer);
   const wrong = fault ?? refused ?? tried.fault;
+  const onEdited = useContext(EditedContext);
+  const onChange = (): void => {
+    tried.onChange();
+    if (pointer !== undefined && refused !== null) onEdited(pointer);
+  };
   const describedBy = `${id}-help`;
   return (
-    <FormGroup label={label} fieldId={id} isRequired={isRequired} onChange={tried.onChange}>
+    <FormGroup label={label} fieldId={id} isRequired={isRequired} onChange={onChange}>
       {children({ id, describedBy, isFaulty: wrong !== null })}
       {(wrong !== null || help !== undefined) && (
         <FormHelperText id={describedBy}>

@@ -10,12 +10,12 @@ import {
 } from '@patternfly/react-core';
 import { useMutation } from '@tanstack/react-query';
 import { useEffect, useId, useState, type ReactElement, type ReactNode, type SyntheticEvent } from 'react';
-import { ApiProblem } from '#libs/api-client/browser';
+import { ApiProblem, type ProblemFault } from '#libs/api-client/browser';
 import { Outdated } from '../../api/outdated.js';
 import { texts } from '../../texts/index.js';
 import { FieldLabels } from '../field-labels.js';
 import { ProblemCard } from '../problem-card.js';
-import { FaultsContext, faultsOf } from './faults.js';
+import { EditedContext, faultAt, FaultsContext, faultsOf } from './faults.js';
 import { TriedContext, useFieldChecks } from './field-checks.js';
 
 /** One submission of a form. */
@@ -95,6 +95,15 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
   const { trial } = props;
   // A new dry run replaces the field errors of the last submission.
   const checks = useFieldChecks(trial && (() => trial(TRIED)), () => faultsOf(error).length > 0 && reset());
+  const [outdated, setOutdated] = useState<readonly ProblemFault[]>([]);
+  const faults = faultsOf(error).filter((fault) => !outdated.includes(fault));
+  // Without a dry run, nothing else would remove the error of a field that the user has corrected.
+  const dropFaultsAt = (pointer: string): void => {
+    if (trial !== undefined) return;
+    const own = faults.filter((fault) => faultAt([fault], pointer) !== null);
+    if (own.length === faults.length) reset();
+    else setOutdated([...outdated, ...own]);
+  };
   const [isTaken, setTaken] = useState(false);
   const submitForm = (event: SyntheticEvent): void => {
     event.preventDefault();
@@ -126,8 +135,10 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
       <FieldLabels value={labels}>
         <ModalBody id={`${id}-body`}>
           <Form id={`${id}-form`} onSubmit={submitForm} onChange={change} onBlur={checks.onBlur} noValidate>
-            <FaultsContext value={faultsOf(error)}>
-              <TriedContext value={checks.faults}>{props.children}</TriedContext>
+            <FaultsContext value={faults}>
+              <TriedContext value={checks.faults}>
+                <EditedContext value={dropFaultsAt}>{props.children}</EditedContext>
+              </TriedContext>
             </FaultsContext>
           </Form>
         </ModalBody>
