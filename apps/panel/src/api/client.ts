@@ -51,6 +51,8 @@ export const api = createClient<paths>({
 
 api.use({
   onRequest: ({ request }) => {
+    // The manager applies this only for customers.
+    request.headers.append('prefer', 'owner-wording');
     if (request.method === 'GET') return request;
     if (csrfToken !== null) request.headers.set('x-csrf-token', csrfToken);
     if (request.method === 'POST') request.headers.set('idempotency-key', crypto.randomUUID());

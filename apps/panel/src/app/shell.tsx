@@ -14,10 +14,11 @@ import {
   SkipToContent,
 } from '@patternfly/react-core';
 import { BarsIcon } from '@patternfly/react-icons';
-import { Link, Navigate, Outlet, useRouterState } from '@tanstack/react-router';
+import { Link, Outlet, useRouterState } from '@tanstack/react-router';
 import { lazy, Suspense, useState, type ReactElement } from 'react';
 import { LiveProvider, useLive } from '../api/live.js';
 import { useReadOnly } from '../api/rights.js';
+import { OwnerHome, OwnerNavigation } from '../pages/sites/site-navigation.js';
 import { texts } from '../texts/index.js';
 import { zone } from '../texts/times.js';
 import { Contained } from '../ui/broken.js';
@@ -44,7 +45,7 @@ const OperationsDrawer = lazy(async () => ({ default: (await import('./operation
 
 function CustomerOutlet(): ReactElement {
   const isOpen = useRouterState({ select: ({ matches }) => isCustomerPage(matches.at(-1)?.pathname ?? '') });
-  return isOpen ? <Outlet /> : <Navigate to="/sites" replace />;
+  return isOpen ? <Outlet /> : <OwnerHome />;
 }
 
 function PageFrame(): ReactElement {
@@ -96,6 +97,7 @@ function PageFrame(): ReactElement {
   const sidebar = (
     <PageSidebar>
       <PageSidebarBody>
+        {isCustomer && <OwnerNavigation />}
         <MainNavigation />
       </PageSidebarBody>
     </PageSidebar>

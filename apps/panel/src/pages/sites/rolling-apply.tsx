@@ -4,11 +4,12 @@ import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
 import { clusterQuery } from '../../api/machines.js';
 import { ifMatch } from '../../api/outdated.js';
+import { useMay } from '../../api/session.js';
 import { useOtherEditor } from '../../changes/two-editors.js';
 import { texts } from '../../texts/index.js';
-import { ActionButton } from '../../ui/action-button.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
+import { MoreActions } from './more-actions.js';
 
 const t = texts.sites;
 
@@ -58,12 +59,10 @@ function RollingDialog({ cluster, onClose }: { cluster: Schemas['ClusterView']; 
 export function RollingApply(): ReactElement | null {
   const { data } = useQuery(clusterQuery);
   const [isOpen, setOpen] = useState(false);
-  if (data?.status.isSetUp !== true) return null;
+  if (!useMay('cluster:write') || data?.status.isSetUp !== true) return null;
   return (
     <>
-      <ActionButton scope="cluster:write" variant="secondary" onClick={() => setOpen(true)}>
-        {t.rolling}
-      </ActionButton>
+      <MoreActions items={[{ title: t.rolling, onClick: () => setOpen(true) }]} />
       {isOpen && <RollingDialog cluster={data} onClose={() => setOpen(false)} />}
     </>
   );

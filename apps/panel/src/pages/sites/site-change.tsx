@@ -12,6 +12,7 @@ import { PemField } from '../../ui/dialogs/pem-field.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { CompareDialog } from '../site-imports/compare/compare-dialog.js';
 import { ImportDialog } from '../site-imports/import-dialog.js';
+import { MoveDialog } from '../storage/moves/move-dialog.js';
 import { SiteDialog } from './site-dialog.js';
 
 type Site = Schemas['SiteView'];
@@ -21,6 +22,7 @@ export type SiteChange =
   | 'edit'
   | 'import'
   | 'compare'
+  | 'move'
   | 'certificate'
   | 'suspend'
   | 'resume'
@@ -95,6 +97,8 @@ export function SiteChangeDialog({ what, site, onClose }: SiteChangeProps): Reac
       return <ImportDialog site={site} onClose={onClose} />;
     case 'compare':
       return <CompareDialog site={site} onClose={onClose} />;
+    case 'move':
+      return <MoveDialog what={{ sites: [site] }} onClose={onClose} />;
     case 'certificate':
       return <CertificateDialog site={site} onClose={onClose} />;
     case 'suspend':

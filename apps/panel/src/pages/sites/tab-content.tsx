@@ -5,8 +5,10 @@ import { DatabaseCards } from '../databases/database-cards.js';
 import { DnsZonesCard } from '../dns/dns-zones-card.js';
 import { HttpsCard } from '../https/https-card.js';
 import { MailCards } from '../mail/mail-cards.js';
+import { ActivityCard } from './activity/activity-cards.js';
 import { BackupsCard } from './backups/backups-card.js';
 import { CronJobsCard } from './cron/cron-jobs-card.js';
+import { DomainsCard } from './domains-card.js';
 import { FilesTab } from './files-tab.js';
 import { HtaccessCard } from './htaccess/htaccess-card.js';
 import { LogsCard } from './logs/logs-card.js';
@@ -30,7 +32,10 @@ export function TabContent({ site, tab }: { site: Schemas['SiteView']; tab: Site
     case 'domains':
       return (
         <>
-          {spec.certificate === null && !isArchived && <HttpsCard site={site} />}
+          <div className="columns">
+            <DomainsCard site={site} />
+            {spec.certificate === null && !isArchived && <HttpsCard site={site} />}
+          </div>
           <DnsZonesCard site={site} />
           <RequestsCard site={site} />
           <RequestRuleCards site={site} />
@@ -50,6 +55,8 @@ export function TabContent({ site, tab }: { site: Schemas['SiteView']; tab: Site
       return <CronJobsCard site={site} />;
     case 'backups':
       return isArchived ? restoreFirst : <BackupsCard site={site} />;
+    case 'activity':
+      return <ActivityCard siteId={site.id} />;
     case 'logs':
       return isArchived ? restoreFirst : <LogsCard siteId={site.id} />;
   }

@@ -1,7 +1,7 @@
 /** English texts for the cron jobs of sites. */
 export const cron = {
   cron: {
-    about: 'A cron job runs a command on a schedule, once in the whole cluster.',
+    about: 'A cron job runs a command on a schedule.',
     lastRun: 'Last run',
     nextRun: 'Next run',
     disabled: 'Disabled',
@@ -27,7 +27,7 @@ export const cron = {
       missed: 'Missed',
     },
     reasons: {
-      lost: 'The node failed before the run ended. The run is not repeated.',
+      lost: 'The server failed before the run ended. The run is not repeated.',
       skipped: 'The previous run had not ended yet.',
     },
   },

@@ -5,7 +5,7 @@ export const dns = {
     noService: 'The cluster does not answer DNS questions. With a DNS service, sites can have zones.',
     serviceSummary: (nameServers: readonly string[], addresses: readonly string[]) =>
       `${nameServers.join(', ')} at ${addresses.join(', ')}`,
-    about: "With a zone, the cluster's name servers answer for one of the site's domains.",
+    about: "With a zone, you manage the DNS records of one of the site's domains here.",
     domain: 'Domain',
     dnssec: 'DNSSEC',
     on: 'On',

@@ -117,7 +117,6 @@ export const hosting = {
   },
   sites: {
     title: 'Sites',
-    about: 'You create a site once, and every node serves it.',
     add: 'Add site',
     empty: 'No sites yet',
     emptyWhy:
@@ -129,8 +128,6 @@ export const hosting = {
     filter: 'Search domains and names',
     archived: 'Show deleted sites',
     site: 'Site',
-    nodes: 'Served by',
-    served: (served: number, all: number) => `${served} of ${counted(all, 'node')}`,
     used: 'Used',
     of: (used: string, quota: string) => `${used} of ${quota}`,
     virtualIp: 'Virtual IP',
@@ -169,7 +166,7 @@ export const hosting = {
     addTitle: 'Add a site',
     editTitle: (name: string) => `Edit ${name}`,
     uploadTitle: (name: string) => `Certificate of ${name}`,
-    upload: 'Certificate…',
+    upload: 'Upload certificate…',
     chain: 'Certificates (PEM)',
     chainHelp: 'Paste the site’s certificate first, then the intermediate certificates from your CA.',
     key: 'Private key (PEM)',
@@ -182,7 +179,7 @@ export const hosting = {
     resume: 'Resume',
     remove: 'Delete…',
     removeTitle: (name: string) => `Delete ${name}`,
-    removeWhy: 'The nodes stop serving the site. Its files are archived until you purge them.',
+    removeWhy: 'The site goes offline. Its files are archived until you purge them.',
     restore: 'Restore',
     purge: 'Purge…',
     purgeTitle: (name: string) => `Purge ${name}`,
@@ -201,16 +198,14 @@ export const hosting = {
     fetched: (answering: number, nodes: number, director: string) =>
       `${director} requested the site like a visitor, and ${answering} of ${counted(nodes, 'node')} served it.`,
     serving: {
-      serving: 'serving the site',
-      suspended: 'suspended',
-      paused: 'paused',
-      failed: 'not serving',
-      waiting: 'not ready yet',
-      unknown: 'unknown',
+      serving: 'Serving',
+      suspended: 'Suspended',
+      paused: 'Paused',
+      failed: 'Not serving',
+      waiting: 'Not ready yet',
+      unknown: 'Unknown',
     },
     deleted: (when: string) => `Deleted on ${when}`,
-    upFiles: (folder: string) =>
-      `Put the site’s files in ${folder}/html on any node. All other nodes see them immediately.`,
     save: 'Save',
   },
 } as const;

@@ -36,7 +36,6 @@ export const moves = {
     one: (size: string, pause: number) => `${size}, paused for ${pause} s`,
     others: (count: number) => `and ${count} more`,
     submit: 'Move',
-    chooseFirst: 'Select sites first.',
     onItsWay: 'The site is already being moved.',
     choose: (name: string) => `Select ${name}`,
     chooseAll: 'Select all',

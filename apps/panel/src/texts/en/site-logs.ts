@@ -1,15 +1,15 @@
 export const siteLogs = {
   siteLogs: {
     title: 'Logs',
-    about: 'The newest requests and errors of this site, from all app servers.',
-    show: 'Show logs',
+    forWriters: 'Only users who may change the site can read its logs.',
+    someMissing: 'Some entries cannot be read at the moment.',
     log: 'Log',
-    all: 'All logs',
-    names: { access: 'Requests', error: 'Web server errors', php: 'PHP errors' },
+    all: 'All',
+    names: { access: 'Requests', error: 'Server errors', php: 'PHP errors' },
     search: 'Search the logs',
     follow: 'Follow',
-    lines: 'Log lines, newest first',
-    none: 'No line matches.',
+    lines: 'Log entries, newest first',
+    none: 'No entries were found.',
     missing: (node: string, reason: string) => `The lines of ${node} are missing: ${reason}`,
   },
   siteTraffic: {

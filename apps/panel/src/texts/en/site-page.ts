@@ -1,4 +1,6 @@
-/** English texts for the page of a site. */
+import { counted } from '../counted.js';
+
+/** English texts for the page of a site, and for the list of sites. */
 export const sitePage = {
   sitePage: {
     sections: 'Site sections',
@@ -12,7 +14,38 @@ export const sitePage = {
       cron: 'Cron',
       backups: 'Backups',
       logs: 'Logs',
+      activity: 'Activity',
     },
     restoreFirst: 'The site is deleted. Restore it to use this page.',
+    open: 'Open site',
+    wordpressAdmin: 'WordPress admin',
+    moreActions: 'More actions',
+    changeDomains: 'Change domains…',
+    hosting: 'Hosting',
+    https: 'HTTPS',
+    expired: 'Expired',
+    validUntil: (day: string) => `Valid until ${day}`,
+    disk: 'Disk',
+    unmeasured: 'Not measured yet',
+    lastBackup: 'Last backup',
+    databasesNotBackedUp: 'Without its databases',
+    owner: 'Owner',
+    phpOff: 'Off',
+    phpNewest: 'Newest',
+  },
+  siteActivity: {
+    recent: 'Recent activity',
+    show: 'Show activity',
+    none: 'Nothing has happened in the last 90 days.',
+    by: (userName: string) => `by ${userName}`,
+    byOthers: 'by your provider or another user',
+    running: (duration: string) => `Running for ${duration}. You can leave this page.`,
+  },
+  siteBulk: {
+    selected: (count: number) => `${counted(count, 'site')} selected`,
+    actions: { 'restart-php': 'Restart PHP', 'purge-cache': 'Purge the cache', suspend: 'Suspend', resume: 'Resume' },
+    title: (action: string, count: number) => `${action}: ${counted(count, 'site')}`,
+    progress: (done: number, count: number) => `${done} of ${count} accepted`,
+    accepted: 'The activity of each site shows the result.',
   },
 } as const;

@@ -13,7 +13,7 @@ export const sitePhp = {
     displayErrors: 'Show PHP errors to visitors',
     openBasedir: 'Limit file functions to the site’s directory (open_basedir)',
     openBasedirHelp:
-      'The site’s sandbox already hides other sites and the node’s files. WordPress is much slower with this limit.',
+      'The site’s sandbox already hides other sites and the server’s files. WordPress is much slower with this limit.',
     shown: 'Yes',
     cachesLinks: 'Remember where symbolic links lead',
     cachesLinksHelp:
@@ -82,7 +82,7 @@ export const sitePhp = {
       open: 'Change web server…',
       title: (site: string) => `Web server of ${site}`,
       label: 'Use Apache behind nginx',
-      ifOn: 'Each app server runs an Apache for this site. The site needs its own rewrite rules for permalinks, as on any Apache host.',
+      ifOn: 'The site gets its own Apache. It needs its own rewrite rules for permalinks, as on any Apache host.',
       ifOff:
         'Without Apache, redirects and headers do not apply, and directories with a password are closed to everybody.',
     },

@@ -14,7 +14,7 @@ type Operation = Schemas['OperationView'];
 const POLL_MS = 500;
 /** A success toast closes after this time. A failure stays until the user closes it. */
 const LINGER_MS = 4_000;
-/** The toast of a longer operation, such as a drain, is hidden until it ends. The header still counts the operation. */
+/** The toast of a longer operation, such as a drain, is hidden until it ends. The header or the site still shows it. */
 const WATCHED_MS = 10_000;
 const VARIANTS = { running: 'info', succeeded: 'success', failed: 'danger', cancelled: 'warning' } as const;
 
@@ -71,7 +71,12 @@ export function OperationToast({ operation, Offer, onClose }: OperationToastProp
       }
     >
       {state === 'running' && (
-        <Progress aria-label={title} size="sm" value={percent} {...(step === undefined ? {} : { title: step.title })} />
+        <Progress
+          aria-label={title}
+          size="sm"
+          value={percent}
+          {...(step === undefined || isCustomer ? {} : { title: step.title })}
+        />
       )}
       {how !== 'running' && <p>{texts.toasts.ended[how]}</p>}
       {error !== null && <p>{withHint(inFieldWords(error.message), error.hint)}</p>}

@@ -1,9 +1,10 @@
-import { Alert, Card, CardBody, CardTitle } from '@patternfly/react-core';
-import { useMutation } from '@tanstack/react-query';
+import { Alert, Card, CardBody, CardTitle, Spinner } from '@patternfly/react-core';
+import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
 import { grantedSite } from '../../../api/hosting.js';
+import { useRight } from '../../../api/rights.js';
 import { useTrackOperation } from '../../../changes/changes.js';
 import { texts } from '../../../texts/index.js';
 import { ActionButton } from '../../../ui/action-button.js';
@@ -11,6 +12,7 @@ import { ProblemCard } from '../../../ui/problem-card.js';
 import { ColumnTable } from '../../../ui/table/column-table.js';
 import type { Column } from '../../../ui/table/columns.js';
 import { ExactTime } from '../../../ui/time.js';
+import { useRecentActivity } from '../activity/use-activity.js';
 import { BackupTimes } from './backup-times.js';
 import { BackupRuns } from './backup-runs.js';
 import { BrowseDialog } from './browse-dialog.js';
@@ -30,19 +32,32 @@ const COLUMNS: readonly Column<Backup>[] = [
   },
 ];
 
-/** Makes and restores the backups of a site. They are listed only on request, because the nodes must read them first. */
+/** A node must read its repository for this list, so it is fetched again only after another backup has been made. */
+function useBackups(site: Site) {
+  const { may } = useRight('sites:write', grantedSite(site));
+  const activity = useRecentActivity(site.id);
+  const lastRun = activity.data?.items.find(({ kind, state }) => kind === 'backup.create' && state !== 'running');
+  return useQuery({
+    queryKey: ['site-backups', site.id, lastRun?.id, site.status.backup.files.backedUpAt],
+    queryFn: () => answerOf(api.POST('/api/v1/sites/{id}/backups/examine', { params: { path: { id: site.id } } })),
+    enabled: may && !activity.isPending,
+    placeholderData: keepPreviousData,
+    refetchOnWindowFocus: false,
+    retry: false,
+    meta: { isStill: true },
+  });
+}
+
+/** Makes and restores the backups of a site. */
 export function BackupsCard({ site }: { site: Site }): ReactElement {
   const [chosen, setChosen] = useState<Backup | null>(null);
   const [browsed, setBrowsed] = useState<Backup | null>(null);
   const trackOperation = useTrackOperation();
   const params = { path: { id: site.id } };
-  const list = useMutation({ mutationFn: () => answerOf(api.POST('/api/v1/sites/{id}/backups/examine', { params })) });
+  const list = useBackups(site);
   const create = useMutation({
     mutationFn: () => answerOf(api.POST('/api/v1/sites/{id}/backups', { params, body: {} })),
-    onSuccess: ({ operation }) => {
-      trackOperation(operation);
-      list.reset();
-    },
+    onSuccess: ({ operation }) => trackOperation(operation),
   });
   const { backups, warnings = [] } = list.data ?? {};
   const renderAction = (label: string, backup: Backup, open: (backup: Backup) => void): ReactElement => (
@@ -68,28 +83,25 @@ export function BackupsCard({ site }: { site: Site }): ReactElement {
             scope="sites:write"
             object={grantedSite(site)}
             variant="secondary"
-            isLoading={list.isPending}
-            onClick={() => list.mutate()}
-          >
-            {t.show}
-          </ActionButton>
-          <ActionButton
-            scope="sites:write"
-            object={grantedSite(site)}
-            variant="secondary"
             isLoading={create.isPending}
             onClick={() => create.mutate()}
           >
             {t.create}
           </ActionButton>
           <span className="soft grow" role="status">
-            {backups?.length === 0 && t.none}
+            {list.isFetching ? (
+              <>
+                <Spinner size="sm" aria-hidden /> {t.listing}
+              </>
+            ) : (
+              backups?.length === 0 && t.none
+            )}
           </span>
         </div>
         <BackupRuns site={site} />
-        {list.error !== null && <ProblemCard error={list.error} onRetry={() => list.mutate()} />}
+        {list.error !== null && <ProblemCard error={list.error} onRetry={() => void list.refetch()} />}
         {create.error !== null && <ProblemCard error={create.error} onRetry={() => create.mutate()} />}
-        {warnings.map((warning) => (
+        {[...new Set(warnings)].map((warning) => (
           <Alert key={warning} isInline variant="warning" component="p" title={warning} />
         ))}
         {backups !== undefined && backups.length > 0 && (

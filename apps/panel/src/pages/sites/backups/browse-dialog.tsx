@@ -6,6 +6,7 @@ import { answerOf, api } from '../../../api/client.js';
 import { useTrackOperation } from '../../../changes/changes.js';
 import { texts } from '../../../texts/index.js';
 import { ConfirmDialog } from '../../../ui/dialogs/confirm-dialog.js';
+import { TextField } from '../../../ui/dialogs/field.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
 import { space } from '../../../ui/space.js';
 import { ExactTime } from '../../../ui/time.js';
@@ -58,7 +59,8 @@ function Entry({ entry, path, isChosen, onChoose, onOpen }: EntryProps): ReactEl
 
 /** Lets the user walk through the directories of a backup, and restore the selected files and mailboxes. */
 export function BrowseDialog({ site, backup, onClose }: RestoreDialogProps): ReactElement {
-  const [names, setNames] = useState<readonly string[]>([]);
+  const [names, setNames] = useState<readonly string[]>(['html']);
+  const [typedPath, setTypedPath] = useState('');
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const trackOperation = useTrackOperation();
   const params = { path: { id: site.id } };
@@ -76,8 +78,9 @@ export function BrowseDialog({ site, backup, onClose }: RestoreDialogProps): Rea
   });
   const entries = listing.data?.pages.flatMap((page) => page.entries) ?? [];
   const total = listing.data?.pages[0]?.total;
-  const paths = chosen.filter((path) => toMailbox(path) === null);
-  const mailboxes = chosen.flatMap((path) => toMailbox(path) ?? []);
+  const wanted = [...new Set([...chosen, typedPath.trim()])].filter((path) => path !== '');
+  const paths = wanted.filter((path) => toMailbox(path) === null);
+  const mailboxes = wanted.flatMap((path) => toMailbox(path) ?? []);
   const items = { ...(paths.length > 0 && { paths }), ...(mailboxes.length > 0 && { mailboxes }) };
   const body = { backup: backup.name, files: false, databases: [], ...items };
   return (
@@ -87,7 +90,7 @@ export function BrowseDialog({ site, backup, onClose }: RestoreDialogProps): Rea
       submit={t.restoreSelected}
       size="medium"
       isDanger
-      isFit={chosen.length > 0}
+      isFit={wanted.length > 0}
       send={() => answerOf(api.POST('/api/v1/sites/{id}/backups/restore', { params, body }))}
       onDone={({ operation }) => trackOperation(operation)}
       onClose={onClose}
@@ -126,6 +129,7 @@ export function BrowseDialog({ site, backup, onClose }: RestoreDialogProps): Rea
         )}
         {listing.error !== null && <ProblemCard error={listing.error} onRetry={() => void listing.refetch()} />}
       </div>
+      <TextField label={t.path} help={t.pathHelp} value={typedPath} onChange={setTypedPath} />
       <p className="backup-paths" role="status">
         {t.selected([...paths, ...mailboxes])}
       </p>

@@ -13,6 +13,7 @@ import { useId, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
 import { grantedSite } from '../../../api/hosting.js';
+import { useIsCustomer } from '../../../api/session.js';
 import { texts } from '../../../texts/index.js';
 import { ActionButton } from '../../../ui/action-button.js';
 import { Loaded } from '../../../ui/page.js';
@@ -52,9 +53,10 @@ function Output({ run: { state, output } }: { run: Run }): ReactElement | null {
 
 function RunEntry({ run }: { run: Run }): ReactElement {
   const { state, dueAt, trigger, node, exitStatus, durationMs } = run;
+  const isCustomer = useIsCustomer();
   const facts = [
     trigger === 'request' ? t.onRequest : null,
-    node === null ? null : t.onNode(node),
+    node === null || isCustomer ? null : t.onNode(node),
     exitStatus === null ? null : t.exitStatus(exitStatus),
     durationMs === null ? null : t.took(durationMs),
   ];

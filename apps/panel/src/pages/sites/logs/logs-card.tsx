@@ -1,29 +1,42 @@
-import { Alert, Button, Card, CardBody, CardTitle, Checkbox, TextInput } from '@patternfly/react-core';
+import {
+  Alert,
+  Card,
+  CardBody,
+  CardTitle,
+  Checkbox,
+  Spinner,
+  TextInput,
+  ToggleGroup,
+  ToggleGroupItem,
+} from '@patternfly/react-core';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
 import { grantedSite } from '../../../api/hosting.js';
 import { useRight } from '../../../api/rights.js';
+import { useIsCustomer } from '../../../api/session.js';
 import { texts } from '../../../texts/index.js';
 import { useDebounced } from '../../../ui/debounced.js';
-import { FilterChoice } from '../../../ui/filter-choice.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
 import { ExactTime } from '../../../ui/time.js';
+import { groupEntries } from './group-entries.js';
 
 const t = texts.siteLogs;
-const LOGS: readonly Schemas['SiteLog'][] = ['access', 'error', 'php'];
+const LOGS = [null, 'php', 'error', 'access'] as const;
 const FOLLOW_MS = 3000;
 const SEARCH_MAX_LENGTH = 200;
 
 function Lines({ lines }: { lines: readonly Schemas['SiteLogLineView'][] }): ReactElement {
+  const isCustomer = useIsCustomer();
   if (lines.length === 0) return <p className="soft">{t.none}</p>;
   return (
-    <div className="log-lines" tabIndex={0} role="region" aria-label={t.lines}>
-      {lines.toReversed().map(({ at, node, log, text }, index) => (
+    <div className="log-lines site-log" tabIndex={0} role="region" aria-label={t.lines}>
+      {groupEntries(lines).map(({ at, node, log, text }, index) => (
         <p key={`${at} ${index}`}>
           <span className="soft">
-            <ExactTime at={at} /> · {node} · {t.names[log]}
+            <ExactTime at={at} /> · {t.names[log]}
+            {!isCustomer && ` · ${node}`}
           </span>
           <code>{text}</code>
         </p>
@@ -45,19 +58,21 @@ function LogViewer({ siteId: id }: { siteId: string }): ReactElement {
     refetchOnWindowFocus: isFollowing,
     placeholderData: keepPreviousData,
   });
+  const isCustomer = useIsCustomer();
+  const gaps = logs.data?.unreadNodes.map(({ node, reason }) => (isCustomer ? t.someMissing : t.missing(node, reason)));
   return (
     <>
       <div className="try-now">
-        <div>
-          <FilterChoice
-            label={t.log}
-            any={t.all}
-            all={LOGS}
-            nameOf={(one) => t.names[one]}
-            value={log}
-            onChange={setLog}
-          />
-        </div>
+        <ToggleGroup isCompact aria-label={t.log}>
+          {LOGS.map((one) => (
+            <ToggleGroupItem
+              key={one ?? ''}
+              text={one === null ? t.all : t.names[one]}
+              isSelected={one === log}
+              onChange={() => setLog(one)}
+            />
+          ))}
+        </ToggleGroup>
         <div className="grow">
           <TextInput
             type="search"
@@ -76,32 +91,22 @@ function LogViewer({ siteId: id }: { siteId: string }): ReactElement {
         />
       </div>
       {logs.error !== null && <ProblemCard error={logs.error} onRetry={() => void logs.refetch()} />}
-      {logs.data?.unreadNodes.map(({ node, reason }) => (
-        <Alert key={node} isInline isPlain component="h3" variant="warning" title={t.missing(node, reason)} />
+      {[...new Set(gaps)].map((gap) => (
+        <Alert key={gap} isInline isPlain component="h3" variant="warning" title={gap} />
       ))}
+      {logs.isPending && <Spinner size="md" aria-label={texts.common.loading} />}
       {logs.data !== undefined && <Lines lines={logs.data.lines} />}
     </>
   );
 }
 
-/** The logs are fetched only on request, because each fetch calls every app server. */
-export function LogsCard({ siteId }: { siteId: string }): ReactElement | null {
-  const [isShown, setShown] = useState(false);
-  if (!useRight('sites:write', grantedSite({ id: siteId })).may) return null;
+export function LogsCard({ siteId }: { siteId: string }): ReactElement {
+  const { may } = useRight('sites:write', grantedSite({ id: siteId }));
   return (
     <Card isCompact component="section" aria-label={t.title}>
       <CardTitle component="h2">{t.title}</CardTitle>
       <CardBody className="stack">
-        <p className="soft">{t.about}</p>
-        {isShown ? (
-          <LogViewer siteId={siteId} />
-        ) : (
-          <div>
-            <Button variant="secondary" onClick={() => setShown(true)}>
-              {t.show}
-            </Button>
-          </div>
-        )}
+        {may ? <LogViewer siteId={siteId} /> : <p className="soft">{t.forWriters}</p>}
       </CardBody>
     </Card>
   );

@@ -13,15 +13,19 @@ interface CacheAction {
   readonly problem: ReactElement | null;
 }
 
-const REQUESTS = {
+export const CACHE_REQUESTS = {
   'purge-cache': (id: string) => api.POST('/api/v1/sites/{id}/purge-cache', { params: { path: { id } } }),
   'restart-php': (id: string) => api.POST('/api/v1/sites/{id}/restart-php', { params: { path: { id } } }),
 };
 
 /** Provides the button that purges a site's page cache or restarts its PHP. */
-export function useCacheAction(site: Schemas['SiteView'], action: keyof typeof REQUESTS, label: string): CacheAction {
+export function useCacheAction(
+  site: Schemas['SiteView'],
+  action: keyof typeof CACHE_REQUESTS,
+  label: string,
+): CacheAction {
   const request = useMutation({
-    mutationFn: () => answerOf(REQUESTS[action](site.id)),
+    mutationFn: () => answerOf(CACHE_REQUESTS[action](site.id)),
     onSuccess: useSiteChange(),
   });
   return {

@@ -2,6 +2,7 @@ import { Alert, Card, CardBody, CardTitle, DescriptionList, Flex } from '@patter
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { grantedSite } from '../../../api/hosting.js';
+import { useIsCustomer } from '../../../api/session.js';
 import { texts } from '../../../texts/index.js';
 import { exactly } from '../../../texts/times.js';
 import { ActionButton } from '../../../ui/action-button.js';
@@ -19,7 +20,7 @@ function NodeNotice({
   title: string;
   nodes: Schemas['UnenforcedLimitsView'][];
 }): ReactElement | null {
-  if (nodes.length === 0) return null;
+  if (useIsCustomer() || nodes.length === 0) return null;
   return (
     <Alert isInline isPlain component="h3" variant="info" title={title}>
       {nodes.map(({ node, reason }) => (
@@ -30,12 +31,13 @@ function NodeNotice({
 }
 
 function Notices({ limitHits, unenforcedOn, unsandboxedOn }: Schemas['SitePhpStatusView']): ReactElement {
+  const isCustomer = useIsCustomer();
   const newest = LIMIT_NAMES.flatMap((name) => limitHits.find(({ limit }) => limit === name) ?? []);
   return (
     <>
       {newest.map(({ limit, node, at }) => (
         <Alert key={limit} isInline isPlain component="h3" variant="warning" title={t.reached[limit]}>
-          {t.reachedAt(node, exactly(at))}
+          {isCustomer ? exactly(at) : t.reachedAt(node, exactly(at))}
         </Alert>
       ))}
       <NodeNotice title={t.unenforced} nodes={unenforcedOn} />
