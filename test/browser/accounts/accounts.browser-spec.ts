@@ -6,6 +6,7 @@ import { startProvider } from '../../e2e/harness/hosting-provider.js';
 import { openBrowser, originOf, PATIENCE_MS } from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
+import { openSiteTab } from '../harness/site-page.js';
 
 let cluster: TestCluster;
 let dns: PublicDns;
@@ -94,16 +95,17 @@ it('manages the logins, and opens the panel with a sign-in link, once', async ()
 });
 
 it('lets the customer add a site and a mail domain within the plan', async () => {
+  await open(customer, '/sites');
   await press(customer, 'Add site');
   await fill(customer, { Domains: 'blog.example' });
   await expectFit(customer, 'customer-site-dialog');
   await save(customer);
   await customer.getByRole('heading', { name: 'blog.example', level: 1 }).waitFor();
   dns.records = [{ type: 'A', name: 'blog.example', data: '192.0.2.80' }];
+  await openSiteTab(customer, 'Mail');
   await press(customer, 'Add mail domain');
-  await fill(customer, { Domain: 'blog.example' });
   await save(customer);
-  await customer.getByRole('button', { name: 'Add mailbox' }).waitFor();
+  await customer.getByRole('button', { name: 'Mail settings of blog.example' }).waitFor();
 
   await open(customer, '/sites');
   await customer.getByText('2 of 2').waitFor();

@@ -9,6 +9,7 @@ import type { Stores } from '../../e2e/harness/stores.js';
 import { openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
+import { openSiteTab } from '../harness/site-page.js';
 
 let cluster: TestCluster;
 let stores: Stores;
@@ -41,10 +42,7 @@ beforeAll(async () => {
   await admin.post('/sites', { name: 'shop', spec: { domains: ['shop.example'] } });
   browser = await openBrowser();
   page = await openAdminPage(browser, originOf(manager.server));
-  await page
-    .getByRole('navigation', { name: 'Main navigation' })
-    .getByRole('link', { name: 'Sites', exact: true })
-    .click();
+  await page.goto('/panel/mail/service');
 });
 beforeEach(() => {
   tellPageOnFailure(page);
@@ -58,14 +56,11 @@ afterAll(async () => {
 describe('mail in the panel', () => {
   it('sets up the service, traces a message and discards it from the queue', async () => {
     await button('Add mail service').click();
-    await dialog()
-      .getByLabel(/^Name\W*$/)
-      .fill('main');
     await dialog().getByLabel('Host name').fill('mail.hosting.example');
     await dialog()
       .getByLabel(/^Address/)
       .fill('10.77.0.25');
-    await dialog().getByLabel('Store').fill('main');
+    await dialog().getByLabel('Store').getByText('main').waitFor({ state: 'attached' });
     await save();
     await page.getByText('mail.hosting.example at 10.77.0.25, on node-1.').waitFor();
     await button('Show the queue').click();
@@ -89,24 +84,27 @@ describe('mail in the panel', () => {
   });
 
   it('gives a site a mail domain, a mailbox with an out-of-office reply, and a catch-all', async () => {
+    await page.goto('/panel/sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
+    await openSiteTab(page, 'Mail');
     await button('Add mail domain').click();
-    await dialog()
-      .getByLabel(/^Domain/)
-      .fill('shop.example');
     await save();
+    await button('Mail settings of shop.example').waitFor();
     await button('Add mailbox').click();
-    await dialog().getByLabel('Address').fill('Ada@shop.example');
+    await dialog().getByLabel('Address').fill('ada@other.example');
+    await button('More settings').click();
     await dialog().getByLabel('Out-of-office reply').fill('Away.\nBack soon.');
     await save();
-    await dialog().getByText('must be written as ada@shop.example').first().waitFor();
+    await dialog()
+      .getByRole('heading', { name: /other\.example/ })
+      .waitFor();
     await expectFit(page, 'mailbox-form');
-    await dialog().getByLabel('Address').fill('ada@shop.example');
+    await dialog().getByLabel('Address').fill('Ada@Shop.example');
     await save();
     await dialog().getByText('cannot show it again').waitFor();
     await dialog().getByRole('button').last().click();
     await button('Add mail forwarder').click();
-    await dialog().getByLabel('Address').fill('*@shop.example');
+    await dialog().getByLabel('Address').fill('*');
     await dialog().getByLabel('Destinations').fill('ada@shop.example, ada@example.org');
     await save();
     await button('Mail settings of shop.example').click();
@@ -140,6 +138,7 @@ describe('mail in the panel', () => {
     await button('Fetch').click();
     await dialog().getByText('line 1 has no valid password').first().waitFor();
     await dialog().getByLabel('Logins').fill('ada@shop.example,secret\nnew@shop.example,a longer secret');
+    await dialog().getByText('line 1 has no valid password').first().waitFor({ state: 'detached' });
     await dialog().getByLabel('Add the mailboxes that do not exist').check();
     await dialog().getByLabel('Layout of the new mailboxes').selectOption('slashes');
     await button('More settings').click();

@@ -35,6 +35,7 @@ import {
 } from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
+import { chooseAction, expectOwnerWords, listSiteTabs, openSiteTab } from '../harness/site-page.js';
 import { triedAs } from '../../e2e/harness/played-director.js';
 
 const SINCE = '2026-11-21T10:00:00.000Z';
@@ -350,15 +351,15 @@ describe('a site', () => {
     await heading('shop.example');
     await page.getByText('xn--bcher-kva.example').waitFor();
     await page.getByText('1.0 GiB of 2.5 GiB').waitFor();
-    await page.getByText('serving the site').nth(1).waitFor();
+    await page.getByText('Serving', { exact: true }).nth(1).waitFor();
     await button('Test on every node').click();
     await page.getByText('director-1 requested the site like a visitor, and 1 of 2 nodes served it.').waitFor();
     await page.getByText('shop.example through 192.0.2.80, from the manager').waitFor();
     await expectFit(page, 'site');
     await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link').click();
-    await page.getByText('2 of 2 nodes').waitFor();
+    await page.getByRole('row', { name: /shop\.example.*1\.0 GiB of 2\.5 GiB/ }).waitFor();
     await expectFit(page, 'sites');
-    await button('Rolling apply…').click();
+    await chooseAction(page, 'Rolling apply…');
     await page.getByLabel('Minimum healthy nodes').fill('0');
     await expectFit(page, 'rolling-apply');
     await admin.put('/cluster', { name: 'hosting', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } });
@@ -372,7 +373,8 @@ describe('a site', () => {
   it('says which node does not serve it, and why', async () => {
     hung.add('node-2');
     await tell();
-    await page.getByText('1 of 2 nodes').waitFor();
+    await page.getByRole('link', { name: 'shop.example' }).click();
+    await page.getByText('Not served by node-2: its store does not answer').waitFor();
     await open('Storage');
     await page.getByText('gets no response: 10.77.0.30 has not answered for 12 s').waitFor();
     await page.getByText('Degraded', { exact: true }).waitFor();
@@ -411,7 +413,7 @@ describe('a site', () => {
     await page.keyboard.press('Control+k');
     await page.getByRole('dialog').getByRole('combobox').fill('shop.ex');
     await page.getByRole('option', { name: /shop.example/ }).click();
-    await button('Edit…').click();
+    await chooseAction(page, 'Edit…');
     await page.getByLabel('Quota in GiB').fill('3');
     await admin.patch(`/sites/${(await firstSite()).id}`, { spec: { php: false } });
     await page.getByText('Static files only').waitFor();
@@ -433,14 +435,14 @@ describe('a site', () => {
     await expect
       .poll(async () => (await admin.get('/stores?q=fast')).body as object)
       .toMatchObject({ items: [{ status: { state: 'ready' } }] });
-    await button('Move…').click();
+    await chooseAction(page, 'Move…');
     await dialog.getByText('1.0 GiB of 14 GiB free').waitFor();
     await expectFit(page, 'site-move');
     await move.click();
     await page.getByText('40 %, 512 MiB copied').waitFor();
     await expectFit(page, 'site-moving');
     await button('Cancel move').click();
-    await page.getByText('shop.example stays on main').waitFor();
+    await page.getByText('shop.example stays on main').first().waitFor();
     await page.getByRole('heading', { name: 'Moving to fast' }).waitFor({ state: 'detached' });
 
     await page.getByRole('navigation', { name: 'Breadcrumb' }).getByRole('link').click();
@@ -489,7 +491,7 @@ describe('a site', () => {
   });
 
   it('imports files that another panel exported', async () => {
-    await button('Import…').click();
+    await chooseAction(page, 'Import…');
     const dialog = page.getByRole('dialog');
     await dialog.getByText('Copy directories and tar files to /srv/imports on filer-1').waitFor();
     await dialog.getByLabel('Source').selectOption('cpanel-shop.tar.gz');
@@ -498,7 +500,7 @@ describe('a site', () => {
     await dialog.getByText('4012 files, 512 MiB').waitFor();
     await expectFit(page, 'site-import');
     await dialog.getByRole('button', { name: 'Import', exact: true }).click();
-    await page.getByText('Import cpanel-shop.tar.gz into shop.example').waitFor();
+    await page.getByRole('link', { name: 'Import cpanel-shop.tar.gz into shop.example' }).waitFor();
   });
 
   it('gets a DNS zone, whose records are checked one by one', async () => {
@@ -507,16 +509,17 @@ describe('a site', () => {
     const { items } = (await admin.get('/sites')).body as { items: { spec: { virtualIp: string } }[] };
     await open('Sites');
     await button('Add DNS service').click();
-    await dialog.getByLabel(/^Name\W*$/).fill('main');
     await dialog.getByLabel('Addresses').fill(items[0]?.spec.virtualIp ?? '');
     await dialog.getByLabel('Name servers').fill('ns1.hosting.example, ns2.hosting.example');
     await dialog.getByLabel('Contact').fill('dns@hosting.example');
+    await button('More settings').click();
     await dialog.getByLabel('Secondaries').fill('127.0.0.1@5399');
     await dialog.getByLabel('Key secret').fill('b25seSBmb3IgdGhlIHRlc3RzIG9mIHRoZSBwYW5lbA==');
     await expectFit(page, 'dns-service-form');
     await save();
     await page.getByText('ns1.hosting.example, ns2.hosting.example at').waitFor();
     await page.getByRole('link', { name: 'shop.example' }).click();
+    await openSiteTab(page, 'Domains');
     await button('Add DNS zone').click();
     await dialog.getByLabel('Sign the zone').check();
     await dialog
@@ -562,6 +565,7 @@ describe('a site', () => {
     const card = page.getByRole('region', { name: 'Upload accounts' });
     await open('Sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
+    await openSiteTab(page, 'Files');
     await button('Add upload account').click();
     await dialog.getByLabel('Name').fill('ada');
     await dialog.getByLabel('Public keys').fill('PuTTY-User-Key-File-3: ssh-ed25519');
@@ -590,6 +594,7 @@ describe('a site', () => {
     const card = page.getByRole('region', { name: 'Shell' });
     await page.goto('/panel/sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
+    await openSiteTab(page, 'Files');
     await button('Allow shell').click();
     await dialog.getByRole('button', { name: 'Allow shell' }).click();
     await card.getByText('No upload account has a public key').waitFor();
@@ -618,6 +623,7 @@ describe('a site', () => {
     // A fresh page has no notification from an earlier test, which would cover the end of the page.
     await page.goto('/panel/sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
+    await openSiteTab(page, 'Cron');
     await button('Add cron job').click();
     await dialog.getByLabel('Name').fill('wp-cron');
     await dialog.getByLabel('Command').fill(`curl -fsS https://shop.example/wp-cron.php?key=${'k3'.repeat(32)}`);
@@ -653,6 +659,7 @@ describe('a site', () => {
     await tell();
     await open('Sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
+    await openSiteTab(page, 'PHP');
     await page.getByText('A process was killed at the memory limit').waitFor();
     await page.getByText('node-2: its agent is older than release 0.3').waitFor();
     await button('Change PHP settings…').click();
@@ -692,7 +699,6 @@ describe('a site', () => {
     const dialog = page.getByRole('dialog');
     await open('Sites');
     await button('Add mail relay').click();
-    await dialog.getByLabel(/^Name/).fill('provider');
     await dialog.getByLabel(/^Host/).fill('smtp.example.net');
     await expectFit(page, 'mail-relay-form');
     await dialog.getByRole('button', { name: 'Save' }).click();
@@ -713,13 +719,14 @@ describe('a site', () => {
     await expectFit(page, 'database-services');
     await open('Sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
+    await openSiteTab(page, 'Databases');
     await button('Add database').click();
     await dialog.getByLabel('Name').fill('shop_wp');
     await submit('Save');
     await page.getByRole('region', { name: 'Databases', exact: true }).getByText('Ready').waitFor();
     await button('Add database user').click();
     await dialog.getByLabel(/^Name/).fill('anna');
-    await dialog.getByLabel(/^Databases/).fill('shop_wp');
+    await dialog.getByRole('checkbox', { name: 'shop_wp' }).check();
     await submit('Save');
     await dialog.getByText('Copy this now. Directorate cannot show it again.').waitFor();
     await page.reload();
@@ -741,23 +748,26 @@ describe('a site', () => {
     const { id } = await firstSite();
     await manager.query(`INSERT INTO site_traffic SELECT '${id}', current_date - ago, 'a', 900 + 40 * ago, 70000, 9000000
       FROM generate_series(-1, 40) ago`);
-    // The played nodes have no HTTPS port, so a line is added to the manager's answer.
-    const text = `<b>PHP Warning</b> in /srv/www/shop/html/${'long-name-'.repeat(12)}.php`;
+    // The played nodes have no HTTPS port, so lines are added to the manager's answer.
+    const text = `PHP Fatal error: <b> in /srv/www/shop/html/${'long-name-'.repeat(12)}.php\nStack trace:\n#0 {main}`;
+    const lines = text.split('\n').map((line) => ({ at: SINCE, node: 'node-1', log: 'php', text: line }));
     await page.route(/\/sites\/\w+\/logs/, async (route) => {
       const answer = (await (await route.fetch()).json()) as object;
-      await route.fulfill({ json: { ...answer, lines: [{ at: SINCE, node: 'node-1', log: 'php', text }] } });
+      await route.fulfill({ json: { ...answer, lines } });
     });
     onTestFinished(() => page.unrouteAll({ behavior: 'ignoreErrors' }));
     await page.reload();
-    await button('Show logs').click();
+    await openSiteTab(page, 'Logs');
     await page.getByText(text).waitFor();
     await page.getByText('The lines of node-2 are missing: Its agent is older than release 0.3.').waitFor();
     const searched = page.waitForRequest(/logs\?log=php&search=warning/);
-    await page.getByLabel('Log', { exact: true }).selectOption('php');
+    await button('PHP errors').click();
     await page.getByLabel('Search the logs').fill('warning');
     await searched;
-    await page.getByRole('figure', { name: 'Bytes per day' }).getByText('8.6 MiB').waitFor();
     await expectFit(page, 'site-logs');
+    await openSiteTab(page, 'Overview');
+    await page.getByRole('figure', { name: 'Bytes per day' }).getByText('8.6 MiB').waitFor();
+    await expectFit(page, 'site-traffic');
   });
 
   it('is created with a database, an SFTP account and WordPress, whose passwords are shown once', async () => {
@@ -778,7 +788,9 @@ describe('a site', () => {
     await takePicture(page, 'new-site-logins');
     await dialog.locator('footer').getByRole('button').click();
     await heading('wiki.example');
+    await openSiteTab(page, 'Databases');
     await page.getByRole('region', { name: 'Database users' }).getByText('Ready').waitFor();
+    await openSiteTab(page, 'Overview');
     await button('Install WordPress…').click();
     await dialog.getByLabel('WordPress archive').fill('cpanel-shop.tar.gz');
     await dialog.getByLabel('Mail address').fill('owner@wiki.example');
@@ -788,6 +800,7 @@ describe('a site', () => {
     await button('Install WordPress').click();
     const adminPassword = await dialog.getByRole('textbox', { name: 'WordPress password' }).inputValue();
     await dialog.locator('footer').getByRole('button').click();
+    await openSiteTab(page, 'Cron');
     await page.getByRole('region', { name: 'Cron jobs' }).getByText('php html/wp-cron.php').waitFor();
     const readCommand = async () => (await manager.query(`SELECT * FROM command WHERE type = 'wordpress.install'`))[0];
     await expect.poll(readCommand).toMatchObject({ state: 'acknowledged', payload: { url: 'http://wiki.example' } });
@@ -796,7 +809,7 @@ describe('a site', () => {
     expect((await admin.get(`/commands/${String(command?.['id'])}`)).body).toMatchObject({
       spec: { payload: { adminPassword: null, databasePassword: null } },
     });
-    const path = `/sites/${page.url().split('/').at(-1) ?? ''}`;
+    const path = `/sites/${page.url().split('/').at(-2) ?? ''}`;
     await open('Sites');
     expect((await admin.delete(path)).status).toBe(202);
     expect((await admin.post(`${path}/purge`, { confirm: 'wiki' })).status).toBe(202);
@@ -805,8 +818,7 @@ describe('a site', () => {
   it('lists its backups, and restores only the chosen parts', async () => {
     const { id } = ((await admin.get('/sites?search=shop')).body as { items: [{ id: string }] }).items[0];
     await admin.post('/databases', { site: id, name: 'orders', spec: {} });
-    await page.goto(`/panel/sites/${id}`);
-    await button('Show backups').click();
+    await page.goto(`/panel/sites/${id}/backups`);
     await button('Restore 2026-12-20').scrollIntoViewIfNeeded();
     await expectFit(page, 'site-backups');
     await button('Restore 2026-12-20').click();
@@ -825,7 +837,7 @@ describe('a site', () => {
     await tell();
     await button('Browse 2026-12-20').click();
     const dialog = page.getByRole('dialog');
-    for (const name of ['mail/', 'shop.example/']) await button(name).click();
+    for (const name of ['shop', 'mail/', 'shop.example/']) await button(name).click();
     await dialog.getByLabel('Select ada@shop.example').check();
     await dialog.getByRole('button', { name: 'shop', exact: true }).click();
     for (const name of ['html/', 'Show more (1 left)']) await button(name).click();
@@ -843,6 +855,12 @@ describe('a site', () => {
     await tell();
   });
 
+  it('lists a new backup as soon as it is made', async () => {
+    BACKUPS.push('2026-12-21');
+    await button('Back up now').click();
+    await button('Restore 2026-12-21').waitFor();
+  });
+
   it('names the packages that a node lacks, and installs them', async () => {
     missingPackages = ['apache2-bin', 'php8.2-mysql'];
     await open('Sites');
@@ -852,7 +870,7 @@ describe('a site', () => {
     await page.getByText('Packages are missing').waitFor({ state: 'detached' });
   });
 
-  it('is all that its customer sees, who can test it and turn Apache on', async () => {
+  it('is all that its customer sees, who can restore a file and turn Apache on', async () => {
     const { id } = await firstSite();
     areAllUpgraded = true;
     await tell();
@@ -872,13 +890,32 @@ describe('a site', () => {
     const refused: string[] = [];
     own.on('response', (response) => response.status() === 403 && refused.push(response.url()));
     await logInAs(own, 'owner', 'a password of their own');
-    await own.getByRole('link', { name: 'shop.example' }).click();
+    await own.getByRole('heading', { name: 'shop.example', level: 1 }).waitFor();
     const links = own.getByRole('navigation', { name: 'Main navigation' }).getByRole('link');
     expect(await links.allInnerTexts()).toEqual(['Sites', 'API tokens', 'Sessions']);
-    await own.getByRole('button', { name: 'Test on every node' }).click();
-    await own.getByRole('list', { name: 'Test on every node' }).waitFor();
-    await own.getByRole('button', { name: 'Back up now' }).waitFor();
     await expectFit(own, 'customer-site');
+    reportedVersion = '0.4.0';
+    await tell();
+    await openSiteTab(own, 'Backups');
+    await own
+      .getByRole('button', { name: /^Browse / })
+      .first()
+      .click();
+    await own.getByLabel('Select index.php').check();
+    await own.getByRole('textbox', { name: 'Path' }).fill('html/css/style.css');
+    await expectOwnerWords(own);
+    await own.getByRole('button', { name: 'Restore selected' }).click();
+    await openSiteTab(own, 'Activity');
+    await own.getByRole('list', { name: 'Activity' }).getByText(RESTORED).waitFor();
+    expect(
+      await manager.query(`SELECT payload -> 'paths' AS paths FROM command WHERE type = 'backup.restore'`),
+    ).toContainEqual({ paths: ['html/index.php', 'html/css/style.css'] });
+    reportedVersion = undefined;
+    for (const tab of await listSiteTabs(own).allInnerTexts()) {
+      await openSiteTab(own, tab);
+      await expectOwnerWords(own);
+    }
+    await openSiteTab(own, 'Databases');
     await own.getByRole('button', { name: 'Import orders' }).click();
     await own.getByRole('dialog').getByLabel(/^File/).fill('old.sql');
     await own.getByLabel(/^Database password/).fill('a password');
@@ -886,6 +923,7 @@ describe('a site', () => {
     await own.getByText('not a database user of this site').first().waitFor();
     await expectFit(own, 'customer-import');
     await own.reload();
+    await openSiteTab(own, 'PHP');
     await own.getByRole('button', { name: 'Change web server…' }).click();
     await own.getByLabel('Use Apache behind nginx').check();
     await expectFit(own, 'site-apache');
@@ -902,16 +940,16 @@ describe('a site', () => {
   it('is suspended, deleted, restored and purged', async () => {
     await open('Sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
-    await button('Suspend').click();
+    await chooseAction(page, 'Suspend');
     await page.getByRole('dialog').getByRole('button', { name: 'Suspend' }).click();
     await button('Resume').waitFor();
     await page.getByText('Suspended', { exact: true }).waitFor();
-    await button('Delete…').click();
+    await chooseAction(page, 'Delete…');
     await page.getByLabel('Type shop to confirm').fill('shop');
     await page.getByRole('dialog').getByRole('button', { name: 'Delete…' }).click();
     await button('Restore').click();
     await page.getByRole('dialog').getByRole('button', { name: 'Restore' }).click();
-    await button('Edit…').waitFor();
+    await page.getByRole('link', { name: 'Open site' }).waitFor();
     expect((await admin.get('/sites?state=archived')).body).toMatchObject({ items: [] });
   });
 });
@@ -937,6 +975,7 @@ describe('automatic HTTPS', () => {
     await expectFit(page, 'authorities');
     await open('Sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
+    await openSiteTab(page, 'Domains');
     await page.getByText('It has no DNS record. Add one for 192.0.2.80.').first().waitFor();
     await dns.point('www.shop.example', '198.51.100.7');
     await button('Check now').click();

@@ -25,7 +25,7 @@ afterAll(async () => {
 
 it("changes the limits of a site's databases", async () => {
   const id = await requireAccepted(cluster.admin.post('/sites', { spec: { domains: ['shop.example'] } }));
-  await page.goto(`/panel/sites/${id}`);
+  await page.goto(`/panel/sites/${id}/php`);
   await page.getByRole('button', { name: 'Change limits…' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Total of database quotas').fill('2048');

@@ -24,7 +24,7 @@ beforeAll(async () => {
   siteId = (created.body as { object: { id: string } }).object.id;
   browser = await openBrowser();
   page = await openAdminPage(browser, originOf(manager.server));
-  await page.goto(`/panel/sites/${siteId}`);
+  await page.goto(`/panel/sites/${siteId}/php`);
   card = page.getByRole('region', { name: 'Page cache' });
 });
 beforeEach(() => {

@@ -4,6 +4,7 @@ import { TestCluster } from '../../e2e/harness/cluster.js';
 import { openBrowser, originOf } from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
+import { openSiteTab } from '../harness/site-page.js';
 
 let cluster: TestCluster;
 let browser: Browser;
@@ -50,6 +51,7 @@ it('adds an address behind NAT and its IPv6 partner, and shows both on a site', 
   expect((await cluster.admin.post('/sites', { spec: { domains: ['shop.example'] } })).status).toBe(202);
   await open('/sites');
   await page.getByRole('link', { name: 'shop.example' }).first().click();
+  await openSiteTab(page, 'Domains');
   await page.getByText('203.0.113.80, 2001:db8::80').waitFor();
   await expectFit(page, 'public-site');
 });

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { ApiClient } from '../../e2e/harness/api-client.js';
 import { tellPageOnFailure } from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
+import { openSiteTab } from '../harness/site-page.js';
 import { playCluster } from '../harness/played-cluster.js';
 
 let page: Page;
@@ -20,6 +21,7 @@ beforeAll(async () => {
   await admin.post('/sites', { name: 'shop', spec: { domains: ['shop.example'] } });
   await page.getByRole('link', { name: 'Sites', exact: true }).click();
   await page.getByRole('link', { name: 'shop.example' }).click();
+  await openSiteTab(page, 'Domains');
 });
 beforeEach(() => {
   tellPageOnFailure(page);

@@ -8,6 +8,7 @@ import {
 import { openBrowser, originOf, tellPageOnFailure } from '../../../shared/clients/browser.js';
 import { openAdminPage } from '../../harness/admin-page.js';
 import { expectFit } from '../../harness/looks.js';
+import { chooseAction } from '../../harness/site-page.js';
 
 let place: ComparedCluster;
 let browser: Browser;
@@ -33,7 +34,7 @@ it('compares a site, and shows what its pages say as text', async () => {
   };
   place.copy.pages = { '/': '<p>A kettle costs &lt;b&gt;nothing</p><img src="/kettle.png">' };
   await page.goto(`/panel/sites/${place.ids.shop}`);
-  await page.getByRole('button', { name: 'Compare…' }).click();
+  await chooseAction(page, 'Compare…');
   const dialog = page.getByRole('dialog');
   const compare = () => dialog.getByRole('button', { name: 'Compare', exact: true }).click();
   await compare();

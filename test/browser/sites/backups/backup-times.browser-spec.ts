@@ -8,6 +8,7 @@ import { runCli } from '../../../e2e/redundancy/command-line.js';
 import { openBrowser, originOf, tellPageOnFailure } from '../../../shared/clients/browser.js';
 import { openAdminPage } from '../../harness/admin-page.js';
 import { expectFit } from '../../harness/looks.js';
+import { openSiteTab } from '../../harness/site-page.js';
 
 let cluster: TestCluster;
 let node: HandMachine;
@@ -61,7 +62,7 @@ it("shows when a site's files and databases were backed up and verified", async 
          UNION SELECT service_id, id::text, 'A table differs.' FROM database_claim WHERE kind = 'database') parts`,
   );
   const [site] = await manager.query<{ id: string }>('SELECT id FROM site');
-  await page.goto(`/panel/sites/${site?.id}`);
+  await page.goto(`/panel/sites/${site?.id}/backups`);
   const card = page.getByRole('region', { name: 'Backups' });
   await card.scrollIntoViewIfNeeded();
   expect((await card.getByRole('definition').allInnerTexts()).join('|')).toMatch(
@@ -71,7 +72,8 @@ it("shows when a site's files and databases were backed up and verified", async 
 });
 
 it('keeps the banner in view on a long page', async () => {
-  await page.getByRole('region', { name: 'Backups' }).scrollIntoViewIfNeeded();
+  await openSiteTab(page, 'Domains');
+  await page.getByRole('button', { name: 'Add protected directory' }).scrollIntoViewIfNeeded();
   expect((await page.locator('.banner-line', { hasText: 'rehearsal' }).boundingBox())?.y).toBeGreaterThan(0);
 });
 
