@@ -35,6 +35,7 @@ import {
 } from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
+import { openMenu } from '../harness/menu.js';
 import { chooseAction, expectOwnerWords, listSiteTabs, openSiteTab } from '../harness/site-page.js';
 import { triedAs } from '../../e2e/harness/played-director.js';
 
@@ -252,8 +253,7 @@ async function member(name: string, roles: readonly MachineRole[], address: stri
 
 const button = (name: string) => page.getByRole('button', { name, exact: true });
 const heading = (name: string) => page.getByRole('heading', { name, level: 1 }).waitFor();
-const open = (name: string) =>
-  page.getByRole('navigation', { name: 'Main navigation' }).getByRole('link', { name, exact: true }).click();
+const open = (entry: string, view?: string) => openMenu(page, entry, view);
 const watch = () => manager.app.get(StorageWatch, { strict: false }).work();
 const firstSite = async () =>
   ((await admin.get('/sites')).body as { items: [{ id: string; spec: object; status: object }] }).items[0];
@@ -281,7 +281,7 @@ afterAll(async () => {
 
 describe('storage', () => {
   it('is required before the first site, and takes two clicks to add', async () => {
-    await page.getByRole('link', { name: 'Sites', exact: true }).click();
+    await page.goto('/panel/sites');
     await page.getByText('Sites need a store for their files first.').waitFor();
     await page.getByRole('link', { name: 'Add a store' }).click();
     await button('Add store').click();
@@ -314,7 +314,7 @@ describe('storage', () => {
 
 describe('an external NFS server', () => {
   it('is tested from every node before anything is mounted', async () => {
-    await open('Storage');
+    await open('Nodes', 'Storage');
     await button('Add store').click();
     await page.getByRole('radio', { name: 'An external NFS server' }).check();
     await page.getByLabel('NFS server addresses').fill('10.77.0.40');
@@ -375,7 +375,7 @@ describe('a site', () => {
     await tell();
     await page.getByRole('link', { name: 'shop.example' }).click();
     await page.getByText('Not served by node-2: its store does not answer').waitFor();
-    await open('Storage');
+    await open('Nodes', 'Storage');
     await page.getByText('gets no response: 10.77.0.30 has not answered for 12 s').waitFor();
     await page.getByText('Degraded', { exact: true }).waitFor();
     hung.add('node-1');
@@ -460,7 +460,7 @@ describe('a site', () => {
 
   it('moves with all sites of its store, and moves back with them', async () => {
     const dialog = page.getByRole('dialog');
-    await open('Storage');
+    await open('Nodes', 'Storage');
     const act = async (store: string, what: string): Promise<void> => {
       await button(`Actions: ${store}`).click();
       // If a menu entry appeared or disappeared, another entry, such as "Delete", would move under the pointer.
@@ -507,7 +507,7 @@ describe('a site', () => {
     const dialog = page.getByRole('dialog');
     const save = () => dialog.getByRole('button', { name: 'Save' }).click();
     const { items } = (await admin.get('/sites')).body as { items: { spec: { virtualIp: string } }[] };
-    await open('Sites');
+    await open('DNS', 'Name servers');
     await button('Add DNS service').click();
     await dialog.getByLabel('Addresses').fill(items[0]?.spec.virtualIp ?? '');
     await dialog.getByLabel('Name servers').fill('ns1.hosting.example, ns2.hosting.example');
@@ -518,6 +518,7 @@ describe('a site', () => {
     await expectFit(page, 'dns-service-form');
     await save();
     await page.getByText('ns1.hosting.example, ns2.hosting.example at').waitFor();
+    await open('Sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
     await openSiteTab(page, 'Domains');
     await button('Add DNS zone').click();
@@ -697,7 +698,7 @@ describe('a site', () => {
 
   it('gets a relay for its mail', async () => {
     const dialog = page.getByRole('dialog');
-    await open('Sites');
+    await page.goto('/panel/mail/service');
     await button('Add mail relay').click();
     await dialog.getByLabel(/^Host/).fill('smtp.example.net');
     await expectFit(page, 'mail-relay-form');
@@ -709,7 +710,7 @@ describe('a site', () => {
   it('gets a database and a user, and keeps the data of a deleted database until it is purged', async () => {
     const dialog = page.getByRole('dialog');
     const submit = (name: string) => dialog.getByRole('button', { name, exact: true }).click();
-    await open('Databases');
+    await open('Databases', 'Servers');
     await button('Add database service').click();
     await dialog.getByLabel('Name').fill('main');
     await dialog.getByLabel(/^Node/).selectOption({ label: 'filer-1' });
@@ -962,7 +963,7 @@ describe('automatic HTTPS', () => {
       await Promise.all([pebble.stop(), dns.stop()]);
     });
     const dialog = page.getByRole('dialog');
-    await open('Certificate authorities');
+    await open('Settings', 'HTTPS');
     await button('Add certificate authority').click();
     await dialog.getByRole('textbox', { name: /^Name\W*$/ }).fill('pebble');
     await dialog.getByRole('textbox', { name: 'Directory URL' }).fill(pebble.directoryUrl);
@@ -990,7 +991,7 @@ describe('automatic HTTPS', () => {
     await page.getByText('The order waits until Jan 1, 2100, 08:00:00 for pebble').waitFor();
     await page.getByRole('link', { name: 'Why the CA suggests this time' }).waitFor();
     await expectFit(page, 'site-https-limited');
-    await open('Service domains');
+    await open('Settings', 'Service domains');
     await button('Add service domain').click();
     await dialog.getByRole('textbox', { name: 'Name' }).fill('panel');
     await dialog.getByRole('textbox', { name: 'Domain' }).fill('panel.test');
@@ -1000,7 +1001,7 @@ describe('automatic HTTPS', () => {
     await button('Delete panel').click();
     await dialog.getByRole('button', { name: 'Delete' }).click();
     await page.getByText('No service domains yet.').waitFor();
-    await open('Certificate authorities');
+    await open('Settings', 'HTTPS');
     await button('Delete pebble').click();
     await dialog.getByRole('button', { name: 'Delete' }).click();
     await page.getByText('No certificate authorities yet.').waitFor();

@@ -113,7 +113,6 @@ it("adds the site's first mailbox with three clicks on a phone, and says how to 
 it('shows a running restore after a reload, and keeps its failure', async () => {
   const title = 'Restore the site shop';
   const subject = { type: 'site', id: account.siteId, name: 'shop' };
-  await cluster.manager.query(`UPDATE operation SET state = 'succeeded', finished_at = now()`);
   const id = await startOperation(cluster, account.customer, { kind: 'backup.restore', title, subject });
   await page.reload();
   await page.getByRole('heading', { name: title }).waitFor();

@@ -19,7 +19,7 @@ beforeAll(async () => {
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   await admin.post('/stores', { name: 'nas', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
   await admin.post('/sites', { name: 'shop', spec: { domains: ['shop.example'] } });
-  await page.getByRole('link', { name: 'Sites', exact: true }).click();
+  await page.goto('/panel/sites');
   await page.getByRole('link', { name: 'shop.example' }).click();
   await openSiteTab(page, 'Domains');
 });

@@ -70,14 +70,6 @@ it("hides moves and the details of an operator's work from the customer", async 
   });
 });
 
-it('shows nothing of a purged site to the next site of its name', async () => {
-  const { admin } = cluster;
-  await requireAccepted(admin.delete(blog.path));
-  await requireAccepted(admin.post(`${blog.path}/purge`, { confirm: 'blog' }));
-  const id = await requireAccepted(admin.post('/sites', { name: 'blog', spec: { domains: ['other.example'] } }));
-  expect(await listKinds(admin, `/sites/${id}`)).toEqual(['site.create']);
-});
-
 it('rewords messages only for a customer who asks for that', async () => {
   const readReason = async (client: ApiClient, prefer: string) =>
     ((await client.call('get', shop.path, { prefer })).body as Schemas['SiteView']).status.reason;

@@ -15,12 +15,9 @@ const RULES: ListRules<OperationEntity> = {
   hasTags: false,
 };
 const OWNED_TYPES = KINDS.filter(({ owner }) => owner === 'site').map(({ type }) => `'${type}'`);
-/**
- * Objects are found by the site's name, so that deleted ones are included. An operation that is older than the site
- * belongs to a purged site of the same name.
- */
+/** Objects are found by the site's name, which is never reused, so that deleted objects are included. */
 const OF_SITE = `id = ANY (ARRAY(SELECT o.id FROM site s JOIN operation o ON o.subject_type = 'site' AND o.subject_id = s.id
-    OR o.subject_type IN (${OWNED_TYPES.join()}) AND split_part(o.subject_name, '/', 1) = s.name AND o.created_at >= s.created_at
+    OR o.subject_type IN (${OWNED_TYPES.join()}) AND split_part(o.subject_name, '/', 1) = s.name
   WHERE s.id = ?))`;
 /** Where the files are stored is the provider's business. */
 const WITHOUT_MOVES = { sql: 'kind <> ALL (?)', value: ['site.move', 'site.cancel-move', 'site.release'] };

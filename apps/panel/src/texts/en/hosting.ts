@@ -183,7 +183,7 @@ export const hosting = {
     restore: 'Restore',
     purge: 'Purge…',
     purgeTitle: (name: string) => `Purge ${name}`,
-    purgeWhy: 'The site’s files and databases are deleted permanently, and its name can be used again.',
+    purgeWhy: 'The site’s files and databases are deleted permanently.',
     rolling: 'Rolling apply…',
     rollingTitle: 'Rolling apply',
     rollingWhy:

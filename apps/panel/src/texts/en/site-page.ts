@@ -39,6 +39,7 @@ export const sitePage = {
     none: 'Nothing has happened in the last 90 days.',
     by: (userName: string) => `by ${userName}`,
     byOthers: 'by your provider or another user',
+    withOthers: (title: string, count: number) => (count === 0 ? title : `${title}, and ${count} more`),
     running: (duration: string) => `Running for ${duration}. You can leave this page.`,
   },
   siteBulk: {

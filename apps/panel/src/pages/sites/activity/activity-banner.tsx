@@ -9,7 +9,6 @@ import { type Activity, useRecentActivity } from './use-activity.js';
 const t = texts.siteActivity;
 /** A toast covers a shorter operation. A banner for it would only make the page jump. */
 const BRIEF_MS = 5000;
-const SHOWN_COUNT = 2;
 const VARIANTS = { running: 'info', succeeded: 'success', failed: 'danger', cancelled: 'warning' } as const;
 
 interface BannerProps {
@@ -28,7 +27,7 @@ function Banners({ siteId, omitsBackups, items }: BannerProps & { items: readonl
   const open = items.filter(
     (one) => isWorthShowing(one) && !closedIds.includes(one.id) && !(omitsBackups && one.kind.startsWith('backup.')),
   );
-  const running = open.filter(({ state }) => state === 'running').slice(-SHOWN_COUNT);
+  const running = open.filter(({ state }) => state === 'running');
   const finished = open.find(({ state }) => state !== 'running');
   const link = (
     <Link to="/sites/$siteId/$tab" params={{ siteId, tab: 'activity' }}>
@@ -37,14 +36,14 @@ function Banners({ siteId, omitsBackups, items }: BannerProps & { items: readonl
   );
   return (
     <>
-      {running.map((one) => (
+      {running.slice(0, 1).map((one) => (
         <Alert
           key={one.id}
           isInline
           component="h2"
           variant="info"
           customIcon={<Spinner size="md" aria-hidden />}
-          title={nameActivity(one)}
+          title={t.withOthers(nameActivity(one), running.length - 1)}
         >
           {t.running(span(one.durationMs))} {link}
         </Alert>
