@@ -21,6 +21,7 @@ const layers = [
   'sites/wordpress',
   'sites/proxies',
   'mail',
+  'web-tools',
   'accounts',
   'site-imports',
   'high-availability',

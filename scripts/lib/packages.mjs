@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process';
 import {
   existsSync,
   mkdirSync,
@@ -170,6 +171,13 @@ export const DATABASES = [
   },
 ];
 
+/** Adminer and Roundcube. */
+export const WEB_TOOLS = [
+  { package: 'adminer', anyOf: ['/usr/share/adminer/adminer.php'] },
+  { package: 'roundcube-core', anyOf: ['/usr/share/roundcube/index.php'] },
+  { package: 'roundcube-plugins', anyOf: ['/usr/share/roundcube/plugins/password'] },
+];
+
 /** What the specs of the firewall need. They unpack ufw and firewalld themselves, and run them in namespaces. */
 export const FIREWALLS = [
   SSH_SERVER,
@@ -236,6 +244,7 @@ export const LAB = [
   ...DNS,
   { package: 'bind9', anyOf: ['/usr/sbin/named'] },
   ...MAIL,
+  ...WEB_TOOLS,
   PEBBLE,
   KEEPALIVED,
   ETCD,
@@ -314,6 +323,11 @@ const APT = [
   'DPkg::Lock::Timeout=180',
 ];
 
+/** By default, Roundcube's package creates a database in a local MariaDB, and adds itself to Apache and lighttpd. */
+const ROUNDCUBE_ANSWERS = `roundcube-core roundcube/dbconfig-install boolean false
+roundcube-core roundcube/reconfigure-webserver multiselect
+`;
+
 const hasPostgres = () =>
   existsSync('/usr/lib/postgresql') &&
   readdirSync('/usr/lib/postgresql').some((version) => existsSync(`/usr/lib/postgresql/${version}/bin/postgres`));
@@ -348,6 +362,7 @@ export async function canReachDebian() {
 export async function installPackages(names) {
   const undo = keepServicesOff();
   try {
+    if (names.includes('roundcube-core')) execFileSync('debconf-set-selections', { input: ROUNDCUBE_ANSWERS });
     if (!(await areKnown(names))) await update();
     if (!(await install(names)).isDone) {
       await update();
@@ -383,6 +398,7 @@ async function install(names) {
 async function disableServices(names) {
   const comesWith = (service, name) => name === service || name.startsWith(`${service}-`);
   const fresh = SERVICES.filter((service) => names.some((name) => comesWith(service.replace('.service', ''), name)));
+  if (names.includes('roundcube-core')) fresh.push('roundcube-cleandb.timer', 'roundcube-gc.timer');
   if (fresh.length > 0 && existsSync('/usr/bin/systemctl')) {
     await run('/usr/bin/systemctl', ['disable', '--quiet', ...fresh], { env: APT_ENV });
   }

@@ -34,6 +34,12 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'e2e/site-imports/compare/compare.e2e-spec.ts',
   },
   {
+    pattern: /^web-tools\.md: /,
+    count: 4,
+    needs: 'Adminer and Roundcube',
+    runBy: 'e2e/web-tools/web-tools.e2e-spec.ts',
+  },
+  {
     pattern: /^address-providers\.md: /,
     count: 4,
     needs: 'a hosting provider',

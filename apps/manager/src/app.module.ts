@@ -7,6 +7,7 @@ import { AdministrationModule } from './administration/administration.module.js'
 import { ChangeSetsModule } from './changes/change-sets/change-sets.module.js';
 import { RevisionsModule } from './changes/revisions/revisions.module.js';
 import { SiteDatabasesModule } from './databases/databases.module.js';
+import { WebToolsModule } from './web-tools/web-tools.module.js';
 import { DnsModule } from './dns/dns.module.js';
 import { FleetModule } from './fleet.module.js';
 import { ClusterModule } from './fleet/cluster/cluster.module.js';
@@ -91,6 +92,7 @@ export class AppModule {
         RedundancyGroupsModule,
         SmsPairsModule,
         SiteDatabasesModule,
+        WebToolsModule,
         AccountImportsModule,
         CpanelImportsModule,
         WordpressModule,

@@ -52,6 +52,7 @@ import { hostMonitorsFeature } from './sms/host-monitors.feature.js';
 import { smsFeature } from './sms/sms.feature.js';
 import { storageFeature } from './storage/storage.feature.js';
 import { recoveryFeature } from './recovery/recovery.feature.js';
+import { webToolsFeature } from './web-tools/web-tools.feature.js';
 
 /** The gateway's bundle is next to the agent's, both in the package and in a build. */
 const SMS_GATEWAY = join(import.meta.dirname, 'sms-gateway.mjs');
@@ -119,6 +120,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     recoveryFeature(context, storage.exports, databases.exports),
     wordpressFeature(context, sites.exports),
     siteImports,
+    webToolsFeature(context, sites.exports),
     smsFeature(context, SMS_GATEWAY),
     dnsFeature(context),
     hostMonitorsFeature(context),

@@ -2545,6 +2545,57 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/web-tools": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Shows where Adminer and webmail are, and whether they can be used. A service domain turns each of them on. */
+        get: operations["webTools.show"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/databases/{id}/link": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Creates a link that opens the database in Adminer, without a password. It works once, within one minute. */
+        post: operations["webTools.createLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/database-sessions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Exchanges a link for a session of one hour. Adminer calls this when the link is opened. */
+        post: operations["webTools.redeemLink"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/account-imports": {
         parameters: {
             query?: never;
@@ -4496,7 +4547,7 @@ export interface paths {
         /** Lists the service domains. */
         get: operations["serviceDomains.list"];
         put?: never;
-        /** Adds a domain for which the panel or the SMS gateways get an automatic certificate. */
+        /** Adds a domain with an automatic certificate for the panel, the SMS gateways, Adminer or webmail. */
         post: operations["serviceDomains.create"];
         delete?: never;
         options?: never;
@@ -11291,6 +11342,36 @@ export interface components {
              * @example shop_wp
              */
             confirm: string;
+        };
+        WebToolView: {
+            /**
+             * @description Null if the tool has no service domain.
+             * @example https://webmail.hosting.example/
+             */
+            url: string | null;
+            /** @description Why the tool cannot be used. Null if it runs on all app servers that are up. */
+            obstacle: string | null;
+        };
+        WebToolsView: {
+            adminer: components["schemas"]["WebToolView"];
+            webmail: components["schemas"]["WebToolView"];
+        };
+        DatabaseLinkView: {
+            /** @description Whoever opens it can read and change all databases of the site. */
+            url: string;
+            /** Format: date-time */
+            expiresAt: string;
+        };
+        RedeemDatabaseLink: {
+            /**
+             * @description The fragment of the link.
+             * @example the-fragment-of-the-link
+             */
+            token: string;
+        };
+        DatabaseSessionView: {
+            /** @description The value of Adminer's cookie. Only the app servers can decrypt it. */
+            session: string;
         };
         FormerServerView: {
             port: number;
@@ -18660,10 +18741,10 @@ export interface components {
             /** @description The host name that gets an automatic certificate. */
             domain: string;
             /**
-             * @description What presents the certificate: the panel and API, or the SMS gateways.
+             * @description What answers at this name. A domain for Adminer or webmail also turns that tool on.
              * @enum {string}
              */
-            service: "panel" | "sms";
+            service: "panel" | "sms" | "adminer" | "webmail";
         };
         ServiceDomainSpec: {
             /**
@@ -18672,10 +18753,10 @@ export interface components {
              */
             domain?: string;
             /**
-             * @description What presents the certificate: the panel and API, or the SMS gateways. The default is "panel".
+             * @description What answers at this name. A domain for Adminer or webmail also turns that tool on. The default is "panel".
              * @enum {string}
              */
-            service?: "panel" | "sms";
+            service?: "panel" | "sms" | "adminer" | "webmail";
         };
         ServiceHealth: {
             checks: components["schemas"]["HealthCheck"][];
@@ -34109,6 +34190,114 @@ export interface operations {
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "webTools.show": {
+        parameters: {
+            query?: {
+                /** @description Returns only these fields of each object, separated by commas. Use dots for nested fields, as in `name,status.state`. */
+                fields?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Both tools. */
+            200: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WebToolsView"];
+                };
+            };
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "webTools.createLink": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The link. */
+            201: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DatabaseLinkView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "webTools.redeemLink": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RedeemDatabaseLink"];
+            };
+        };
+        responses: {
+            /** @description The session. */
+            200: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DatabaseSessionView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];

@@ -24,6 +24,7 @@ export const MACHINE_PARTS = [
   'page-cache',
   'sites',
   'page-cache-plugins',
+  'web-tools',
   'sms',
   'dns',
   'mail',

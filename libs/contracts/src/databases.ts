@@ -54,6 +54,7 @@ export const importUserOf = (database: Pick<HostedDatabase, 'id'>): string =>
 
 /** What a user may have unless its entry says otherwise, and with an agent before release 0.4. */
 export const DEFAULT_USER_CONNECTIONS = 100;
+export const DATABASES_PER_USER = 100;
 
 export const hostedDatabaseUser = z.object({
   id,
@@ -64,7 +65,7 @@ export const hostedDatabaseUser = z.object({
   isLocked: z.boolean(),
   isReadOnly: z.boolean(),
   /** The names of the databases that the user may access. */
-  databases: z.array(sqlName).max(100),
+  databases: z.array(sqlName).max(DATABASES_PER_USER),
   /** The user's share of its site's connections. */
   maxConnections: z.int().min(1).optional(),
 });

@@ -75,6 +75,7 @@ export * from './trusted-proxies.js';
 export * from './uploads.js';
 export * from './wordpress.js';
 export * from './dns.js';
+export * from './web-tools.js';
 export * from './network-settings.js';
 export {
   type ObservedRouterCheck,

@@ -20,6 +20,7 @@ import { observedCopy, observedMount, observedReplica, observedStore } from './s
 import { observedNameServer } from './dns.js';
 import { observedMailServer } from './mail.js';
 import { observedUploadServer } from './uploads.js';
+import { observedWebTools } from './web-tools.js';
 import {
   device,
   id,
@@ -282,6 +283,8 @@ export const machineReport = z.object({
   nameServer: observedNameServer.optional(),
   /** Sent only while the document has the section `mail`. */
   mailServer: observedMailServer.optional(),
+  /** Sent only while the document has the section `webTools`. */
+  webTools: observedWebTools.optional(),
   /** The virtual IPs that the node shares with other directors. Sent only if its document has that section. */
   failover: observedFailover.optional(),
   /** Covers virtual IPs and the addresses of roles. Since 0.4. */

@@ -32,6 +32,7 @@ import { servedProxy, TRUSTED_PROXIES_MAX } from './trusted-proxies.js';
 import { uploadsSection } from './uploads.js';
 import { recoveryOrder } from './recovery.js';
 import { overlaySection } from './overlay.js';
+import { webToolsSection } from './web-tools.js';
 
 /**
  * The parts of the machine document that were added after message version 2. An agent reports the names that it knows
@@ -79,6 +80,8 @@ export const documentSections = z.object({
   externalQuotas: z.array(externalQuotas).max(64).optional(),
   /** The keys of this node's SFTP and FTPS servers. Their accounts are in the entries of the sites. */
   uploads: uploadsSection.optional(),
+  /** Adminer and Roundcube, if they are turned on. */
+  webTools: webToolsSection.optional(),
   /** The zones that this node's name server serves. */
   dns: dnsSection.optional(),
   /** The mail service that this node may run. An agent that knows this section also knows the commands `mail.*`. */
@@ -136,6 +139,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   outsideCopies: 'site moves to and from external NFS servers',
   externalQuotas: 'quotas on external NFS servers',
   uploads: 'SFTP',
+  webTools: 'Adminer and webmail',
   dns: 'DNS',
   mail: 'mail service',
   singleMail: 'mail service without a standby',

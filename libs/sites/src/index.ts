@@ -50,3 +50,11 @@ export { visitHttps } from './visit/visit-https.js';
 export { hashDirectoryPassword, matchesDirectoryPassword } from './requests/password-hash.js';
 export { findRedirectLoop } from './requests/redirect-loops.js';
 export { foldCase, readRedirectTarget, readRulePath, type RuleInput, toHostName } from './requests/rule-input.js';
+export {
+  type FrontTool,
+  listFrontTools,
+  TOOL_FILES,
+  TOOL_UPLOAD_MEGABYTES,
+  toolsDirectoryOf,
+  toolSocketOf,
+} from './nginx-tools.js';

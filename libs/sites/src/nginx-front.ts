@@ -6,6 +6,7 @@ import { renderMailAutoconfig } from './mail-autoconfig.js';
 import { renderMainContext, tableSize } from './nginx-hop.js';
 import { countRedirects, renderRedirects } from './nginx-redirects.js';
 import { renderRouting } from './nginx-routing.js';
+import { type FrontTool, renderToolServers } from './nginx-tools.js';
 import { renderVisitor, type VisitorVariables } from './nginx-visitor.js';
 import { PAGES } from './pages.js';
 import { HEALTH_PATH, type WebPlaces, type WebSite } from './site.js';
@@ -37,6 +38,7 @@ export function renderFrontNginx(
   places: WebPlaces,
   serviceDomains?: ChallengedDomains,
   proxies: readonly ServedProxy[] = [],
+  tools: readonly FrontTool[] = [],
 ): NginxConfiguration {
   const visitor = renderVisitor(proxies);
   const names = sites.flatMap((site) => site.domains.map((domain) => ({ site, domain })));
@@ -59,9 +61,7 @@ export function renderFrontNginx(
     'map $ssl_server_name $directorate_certificate {',
     '  hostnames;',
     '  default unknown;',
-    ...names.flatMap(({ site, domain }) =>
-      site.certificate === null ? [] : [`  ${domainWord(domain)} ${word(site.certificate)};`],
-    ),
+    ...renderCertificates([...sites, ...tools]),
     '}',
     ...challenges.maps,
     ...autoconfig.maps,
@@ -71,13 +71,22 @@ export function renderFrontNginx(
     ...server(
       places,
       visitor,
-      [...renderListeners(places, proxies), ...challenges.rule, ...autoconfig.rule],
+      [...renderListeners(places, proxies, ' default_server'), ...challenges.rule, ...autoconfig.rule],
       [...redirects.rule, ...routing.rule],
     ),
+    ...renderToolServers(tools, places, visitor, [...renderListeners(places, proxies), ...challenges.rule]),
     '}',
     '',
   ].join('\n');
   return { text, siteOfLine: (line) => names[line - before.length - 1]?.site.user ?? null };
+}
+
+/** An undo can give a site the domain of a tool, and nginx refuses a key that is listed twice. */
+function renderCertificates(owners: readonly Pick<WebSite, 'domains' | 'certificate'>[]): string[] {
+  const pairs = owners.flatMap(({ domains, certificate }) =>
+    certificate === null ? [] : domains.map((domain) => [domain, certificate] as const),
+  );
+  return [...new Map(pairs)].map(([domain, certificate]) => `  ${domainWord(domain)} ${word(certificate)};`);
 }
 
 const describe = ({ user, mode, redirect, certificate, uncoveredDomains = [] }: WebSite, domain: string): string =>
@@ -179,13 +188,17 @@ ${lastRules.join('\n')}
 }`.split('\n');
 }
 
-function renderListeners({ proxyProtocol, ...direct }: WebPlaces, proxies: readonly ServedProxy[]): string[] {
+function renderListeners(
+  { proxyProtocol, ...direct }: WebPlaces,
+  proxies: readonly ServedProxy[],
+  directOptions = '',
+): string[] {
   const render = ({ http, https }: Pick<WebPlaces, 'http' | 'https'>, options: string): string[] => [
-    ...http.map((one) => `  listen ${listenWord(one)} ${options};`),
-    ...https.map((one) => `  listen ${listenWord(one)} ssl http2 ${options};`),
+    ...http.map((one) => `  listen ${listenWord(one)}${options};`),
+    ...https.map((one) => `  listen ${listenWord(one)} ssl http2${options};`),
   ];
   const hasBalancer = proxyProtocol !== undefined && proxies.some(({ headers }) => headers === null);
-  return [...render(direct, 'default_server'), ...(hasBalancer ? render(proxyProtocol, 'proxy_protocol') : [])];
+  return [...render(direct, directOptions), ...(hasBalancer ? render(proxyProtocol, ' proxy_protocol') : [])];
 }
 
 function listenWord(value: string): string {

@@ -15,5 +15,9 @@ export const PAGES = {
     'This site works, but it has no start page. Its owner can upload an index.html or index.php.',
   ),
   suspended: page('This site is suspended', 'It is switched off for now. Its owner can ask the hosting provider why.'),
+  sharedWithPanel: page(
+    'Log out of the panel first',
+    'You are logged in to the hosting panel under this host name. Log out there, and open the panel under its own name.',
+  ),
   unavailable: page('Back in a moment', 'This site cannot be shown right now. Please try again in a minute.'),
 } as const;

@@ -28,6 +28,7 @@ export const FEATURES = {
   dns: ['libs/dns'],
   mail: ['libs/mail'],
   databases: [],
+  'web-tools': [],
   accounts: [],
   'site-imports': [],
   sms: ['apps/sms-gateway', 'libs/smpp', 'libs/sms', 'libs/sms-peer'],

@@ -21,6 +21,7 @@ import {
   STORAGE,
   UPLOADS,
   ONE_ADDRESS,
+  WEB_TOOLS,
   WHOLE_CLUSTER,
 } from '../packages.mjs';
 import { bin, Refusal, STATE } from '../project.mjs';
@@ -121,6 +122,7 @@ export const UNIT_TIERS = [
       ...DATABASES,
       ...DNS,
       ...MAIL,
+      ...WEB_TOOLS,
       ...MODEMS,
       ...PROVIDERS,
       ...FIREWALLS,
@@ -151,7 +153,7 @@ export const UNIT_TIERS = [
   {
     name: 'e2e',
     what: 'the API on real PostgreSQL and Redis, the panel in a browser',
-    packages: [...E2E, ...SITES, ...UPLOADS, ...DATABASES, ...DNS, ETCD],
+    packages: [...E2E, ...SITES, ...UPLOADS, ...DATABASES, ...DNS, ...MAIL, ...WEB_TOOLS, ETCD],
     ...e2e,
     command: withoutLeftovers(inOwnNetwork(e2e.command)),
     setupSeconds: 40,

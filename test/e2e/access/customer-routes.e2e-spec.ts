@@ -27,6 +27,7 @@ const OPEN = new RegExp(
   [
     `^\\w+ /(${[...OWNED, 'removed-databases', 'tokens', 'sessions', 'users/me'].join('|')})(/|$)`,
     '^(GET|POST) /sites$',
+    '^GET /web-tools$',
     '^\\w+ /sites/\\{id\\}',
     '^GET /accounts(/\\{id\\})?$',
     '^GET /(operations|check-trials)/\\{id\\}',

@@ -113,7 +113,7 @@ const WITH_DRAIN =
 /** Routes that change the import of an account, and so need `accounts:write` as well as their own scope. */
 const ALSO_FOR_ACCOUNTS = /^(POST|PATCH|DELETE) \/api\/v1\/account-imports(?!\/sources)/;
 /** Routes that concern only the caller's own account. */
-const OWN = /^\/api\/v1\/(sessions|users\/me)(\/|$)/;
+const OWN = /^\/api\/v1\/(sessions|users\/me|web-tools)(\/|$)/;
 const ROLES = ['admin', 'operator', 'viewer'] as const;
 type Role = (typeof ROLES)[number];
 const ADMIN_ONLY = [

@@ -400,6 +400,7 @@ describe('every POST', () => {
   it('accepts an Idempotency-Key, except logins, join requests and the removal of a second factor', () => {
     const lacking = routes.filter((route) => route.method === 'post' && !has(route, 'Idempotency-Key')).map(nameOf);
     expect(lacking.sort()).toEqual([
+      'POST /database-sessions',
       'POST /join-requests',
       'POST /own-mailbox',
       'POST /sessions',

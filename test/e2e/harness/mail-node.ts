@@ -6,6 +6,7 @@ import {
   machineState,
   type ObservedMailServer,
   type ObservedPhp,
+  type ObservedWebTools,
   type ObservedWriterRole,
 } from '#libs/contracts';
 import { HandMachine } from './hand-machine.js';
@@ -64,6 +65,7 @@ export class MailNode {
   /** Set for a node that does not get its newest documents. */
   stuckAt: { appliedRevision: number } | null = null;
   php: ObservedPhp | undefined;
+  webTools: ObservedWebTools | undefined;
   agentVersion = '0.3.0';
   private reporter: NodeJS.Timeout | undefined;
 
@@ -100,6 +102,7 @@ export class MailNode {
           agentVersion: node.agentVersion,
           addresses: observed,
           php: node.php,
+          webTools: node.webTools,
           ...ofMail,
           ...node.stuckAt,
         }),

@@ -6,6 +6,8 @@ import { OutboxModule } from '../fleet/commands/outbox.module.js';
 import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
 import { RedisModule } from '../platform/redis/redis.module.js';
+import { SecretCipher } from '../platform/secrets/secret-cipher.js';
+import { SecretsModule } from '../platform/secrets/secrets.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { OperationsModule } from '../records/operations/operations.module.js';
 import { ArbiterModule } from '../redundancy/arbiter/arbiter.module.js';
@@ -50,6 +52,7 @@ import { SiteAvailabilities } from '../sites/core/site-availabilities.js';
     RoleSourcesModule,
     TypeOrmModule.forFeature([DatabaseServiceEntity]),
     RedisModule,
+    SecretsModule,
   ],
   controllers: [
     kindController(databaseServiceApi, DatabaseServices),
@@ -79,11 +82,12 @@ export class SiteDatabasesModule {
     snapshots: SiteSnapshots,
     roles: RoleSources,
     accounts: SiteAccounts,
+    cipher: SecretCipher,
     sites: SiteAvailabilities,
     conditions: ServiceConditions,
   ) {
     sites.registerDatabases(() => conditions.read());
-    view.contributeSections((tx, context) => readDatabaseSections(tx, context, accounts));
+    view.contributeSections((tx, context) => readDatabaseSections(tx, context, accounts, cipher));
     view.contributeSteps(DATABASE_STEPS);
     snapshots.contribute({ table: 'site_object', read: readSiteServices });
     roles.register(readServiceRoles);

@@ -1,4 +1,5 @@
 import { type EntityManager, In, Not } from 'typeorm';
+import { isWebTool } from '#libs/contracts';
 import { servedNames } from '#libs/sites';
 import { readDnsService } from '../dns/dns-service.entity.js';
 import { findObstacle, readZonesOfSites } from '../dns/dns-zone.js';
@@ -58,7 +59,7 @@ export async function readDnsFacts(tx: EntityManager, facts: Facts, layout: Layo
         ? null
         : { names: [mail.hostName], ...publish([await readPublicMailAddress(tx, mail)], [mailAddress]) },
     services: (await readServiceDomains(tx)).flatMap(({ service, domains: names }) => {
-      if (service === 'sms') return { names, ...publish(old, siteAddresses) };
+      if (service === 'sms' || isWebTool(service)) return { names, ...publish(old, siteAddresses) };
       if (service !== 'panel' || manager === undefined || typeof panel !== 'string' || facts.quorumIp === null)
         return [];
       return { names, ...publish(book.listPair(facts.quorumIp), [panel]) };

@@ -149,6 +149,7 @@ export class CertificateStore {
       `SELECT s.service AS id, s.domains, ${SERVICE_INPUTS} AS inputs, c.chain, c.issued, c.progress,
          coalesce((SELECT spec ->> 'address' FROM mail_service WHERE s.service = 'mail' ${NEWEST_MAIL_SERVICE}),
            CASE WHEN s.service = 'panel' THEN (${SELECT_PANEL_ADDRESS}) END,
+           (SELECT virtual_ip FROM site WHERE s.service IN ('adminer', 'webmail') ORDER BY id LIMIT 1),
            (SELECT address FROM address
             ORDER BY (address IN (SELECT quorum_ip FROM cluster)) = (s.service = 'panel') DESC, node_id IS NOT NULL, id LIMIT 1), '') AS address
        FROM (${DOMAINS_BY_SERVICE}) s LEFT JOIN automatic_certificate c ON c.id = s.service

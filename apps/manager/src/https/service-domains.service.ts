@@ -27,10 +27,12 @@ const kind = kindOf('service-domain');
 export const serviceDomainApi: KindApi = {
   kind,
   bodies: kindBodies(kind, { ...fieldSchemas(kind), status: HttpsStatusView }),
-  summaries: { create: 'Adds a domain for which the panel or the SMS gateways get an automatic certificate.' },
+  summaries: {
+    create: 'Adds a domain with an automatic certificate for the panel, the SMS gateways, Adminer or webmail.',
+  },
 };
 
-/** Manages the domains of the panel and the SMS gateways. Each service has one certificate for all of its domains. */
+/** Manages the domains of the cluster's own services. Each service has one certificate for all of its domains. */
 @Injectable()
 export class ServiceDomains extends KindObjects<ServiceDomainEntity, Partial<ServiceDomainSpec>> {
   constructor(services: KindServices) {

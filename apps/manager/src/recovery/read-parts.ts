@@ -3,6 +3,7 @@ import { decodeTime } from 'ulid';
 import { MAIL_QUEUE_OWNER } from '#libs/contracts';
 import { readClaims } from '../databases/model/claims.js';
 import { nodeIdsOf, readDatabaseServices } from '../databases/model/database-service.entity.js';
+import { readWebmailDatabase } from '../databases/model/tool-logins.js';
 import type { ReportingNode } from '../fleet/node-reports/reports.js';
 import { readLeftOutIds } from '../fleet/rehearsal/left-out.js';
 import { readMailService } from '../mail/model/mail-service.entity.js';
@@ -46,9 +47,15 @@ const createdAtOf = (id: string): string => new Date(decodeTime(id)).toISOString
 export async function readItems(tx: EntityManager, { id, kind }: Part): Promise<PendingItem[]> {
   if (kind === 'mail-service') return [];
   if (kind === 'database-service') {
-    return (await readClaims(tx, 'database'))
-      .filter(({ serviceId, spec }) => serviceId === id && spec !== null)
-      .map((claim) => ({ name: claim.name, siteId: claim.siteId, createdAt: createdAtOf(claim.id) }));
+    const claims = (await readClaims(tx, 'database')).filter(
+      ({ serviceId, spec }) => serviceId === id && spec !== null,
+    );
+    const webmail = await readWebmailDatabase(tx);
+    return [...claims, ...(webmail?.id === id ? [webmail] : [])].map((claim) => ({
+      name: claim.name,
+      siteId: claim.siteId,
+      createdAt: createdAtOf(claim.id),
+    }));
   }
   const sites = await rowsOf<{ siteId: string; name: string; formerStore: string | null }>(
     tx,

@@ -1,8 +1,8 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import type { ServedSite } from '#libs/contracts';
+import { type ServedSite, WEB_TOOLS, type WebToolsSection } from '#libs/contracts';
 import type { SitePort } from '#libs/host';
 
-type Tls = NonNullable<ServedSite['tls']>;
+type Tls = Pick<NonNullable<ServedSite['tls']>, 'certificatePem' | 'keyPem'>;
 
 /**
  * Writes each site's certificate and key to a file. nginx reads the file for every connection, so a new certificate
@@ -22,12 +22,17 @@ export class CertificateFiles {
   }
 
   /** Writes new certificates and removes unused ones. Returns why a certificate cannot be used, by site id. */
-  async sync(served: readonly ServedSite[], group: number | undefined): Promise<ReadonlyMap<string, string>> {
+  async sync(
+    served: readonly ServedSite[],
+    group: number | undefined,
+    tools: WebToolsSection = {},
+  ): Promise<ReadonlyMap<string, string>> {
     const faults = new Map<string, string>();
     const present = [...(await this.port.entries(this.folder)).keys()].map((name) => name.replace(/\.pem$/, ''));
     for (const id of present) if (!this.written.has(id)) this.written.set(id, '');
     const wanted = new Set(['unknown']);
-    for (const { id, tls } of served) {
+    const ofTools = WEB_TOOLS.map((id) => ({ id, tls: tools[id]?.tls ?? null }));
+    for (const { id, tls } of [...served, ...ofTools]) {
       if (tls === null) continue;
       wanted.add(id);
       const text = `${tls.certificatePem.trimEnd()}\n${tls.keyPem.trimEnd()}\n`;

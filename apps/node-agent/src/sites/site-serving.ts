@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ChallengesSection, ServedProxy } from '#libs/contracts';
 import {
   apacheNameOf,
+  type FrontTool,
   PHP_GRACE_SECONDS,
   renderFrontNginx,
   renderStoreNginx,
@@ -49,6 +50,7 @@ export class SiteServing {
     steps: string[],
     challenges?: ChallengesSection,
     proxies?: readonly ServedProxy[],
+    tools?: readonly FrontTool[],
   ): Promise<Serving> {
     const { front, launcher } = this.servers;
     const users = web.pools.map(({ user }) => user);
@@ -67,7 +69,7 @@ export class SiteServing {
     }
     await this.links.point(users, web.waiting);
     const ofStores = await this.startStoreServers(web, steps);
-    const nginx = renderFrontNginx(web.sites, this.places, challenges, proxies);
+    const nginx = renderFrontNginx(web.sites, this.places, challenges, proxies, tools);
     const ofFront = await start(front, nginx.text, steps, nginx.siteOfLine);
     const ofNginx = [...ofStores.failures, ...ofFront];
     if (!isGrowing) await startPools();

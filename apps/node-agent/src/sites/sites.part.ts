@@ -11,7 +11,7 @@ import {
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Accounts, SitePort } from '#libs/host';
-import { passwordsDirectoryOf, WEB_USER, type WebPlaces } from '#libs/sites';
+import { listFrontTools, passwordsDirectoryOf, WEB_USER, type WebPlaces } from '#libs/sites';
 import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
@@ -283,7 +283,7 @@ export class SitesPart implements MachinePart {
       this.options,
     );
     const faults = new Map([...homeless, ...plan.faults, ...(await this.steps.applyAll(plan.links, steps))]);
-    const certificateFaults = await this.certificates.sync(served, group);
+    const certificateFaults = await this.certificates.sync(served, group, this.sections.webTools);
     await this.passwords.sync(served, group);
     const readable = reachable.filter(({ id, state }) => state === 'active' && !faults.has(id));
     await this.htaccess.setSites(served, readable);
@@ -314,9 +314,10 @@ export class SitesPart implements MachinePart {
       uid: accounts.users.get(WEB_USER) ?? 0,
       gid: web.apaches.find((one) => one.user === user)?.uid ?? 0,
     }));
-    const { challenges, trustedProxies = [] } = this.sections;
+    const { challenges, trustedProxies = [], webTools = {} } = this.sections;
+    const tools = listFrontTools(webTools, (name) => this.certificates.has(name));
     const usable = await this.proxyPorts.selectUsable(trustedProxies, await servers.front.isRunning());
-    const serving = await this.serving.serve(web, steps, challenges, usable.proxies);
+    const serving = await this.serving.serve(web, steps, challenges, usable.proxies, tools);
     const { withoutNginx, withoutStoreNginx, withoutPhp } = serving;
     this.wasServerMissing = withoutNginx !== null || withoutPhp !== null || withoutStoreNginx.size > 0;
     // Until nginx has the new configuration, the sites of a store that has returned still answer 503.

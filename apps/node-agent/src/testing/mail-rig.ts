@@ -40,7 +40,7 @@ export const QUEUE_UID = 58_400;
 const ROLE = {} as WriterRole;
 const TERM = { signal: new AbortController().signal } as Term;
 
-class ProcessesInNamespace extends BackgroundProcesses {
+export class ProcessesInNamespace extends BackgroundProcesses {
   constructor(private readonly namespace: string) {
     super(null);
   }

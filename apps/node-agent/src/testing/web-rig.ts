@@ -4,7 +4,7 @@ import { type IncomingHttpHeaders, type OutgoingHttpHeaders, request } from 'nod
 import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { ulid } from 'ulid';
-import type { ServedMailRelay, ServedProxy, ServedSite } from '#libs/contracts';
+import type { ServedMailRelay, ServedProxy, ServedSite, WebToolsSection } from '#libs/contracts';
 import { freePort } from '#libs/testing';
 import { BackgroundProcesses, LinuxSites, SpawnRunner, type BackgroundProcess, type BackgroundStart } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
@@ -81,6 +81,8 @@ export class WebRig {
   mailRelay: ServedMailRelay | undefined;
   /** The proxies in the next document. */
   trustedProxies: ServedProxy[] = [];
+  /** The tools in the next document. */
+  webTools: WebToolsSection | undefined;
   private document = documentOf(0);
 
   private constructor(
@@ -170,7 +172,7 @@ export class WebRig {
   serve(...served: ServedSite[]): ReturnType<SitesPart['reconcile']> {
     const sites = { served, ...(this.mailRelay === undefined ? {} : { mailRelay: this.mailRelay }) };
     this.document = documentOf(this.document.revision + 1, {
-      sections: { sites, trustedProxies: this.trustedProxies },
+      sections: { sites, trustedProxies: this.trustedProxies, webTools: this.webTools },
     });
     return this.reconcile();
   }

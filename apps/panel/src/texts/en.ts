@@ -51,6 +51,7 @@ import { mail } from './en/mail.js';
 import { mailboxes } from './en/mailboxes.js';
 import { uploads } from './en/uploads.js';
 import { userSources } from './en/user-sources.js';
+import { webTools } from './en/web-tools.js';
 import { wizard } from './en/wizard.js';
 
 /** All texts of the panel in English. A translation would be another object of the same shape. */
@@ -108,5 +109,6 @@ export const en = {
   smsProviders,
   ...trials,
   ...userSources,
+  ...webTools,
   ...wizard,
 } as const;

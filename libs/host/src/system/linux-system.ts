@@ -19,6 +19,10 @@ const APT_ENVIRONMENT = [
   // needrestart would restart other services, such as PostgreSQL, for which the node was not prepared.
   '--setenv=NEEDRESTART_SUSPEND=1',
 ];
+/** By default, Roundcube's package creates a database in a local MariaDB, and adds itself to Apache and lighttpd. */
+const ROUNDCUBE_ANSWERS = `roundcube-core roundcube/dbconfig-install boolean false
+roundcube-core roundcube/reconfigure-webserver multiselect
+`;
 const UNATTENDED_INSTALL = [
   '--yes',
   '--quiet',
@@ -81,6 +85,13 @@ export class LinuxSystem implements SystemPort {
     packages: readonly string[],
     unwantedUnits: readonly string[],
   ): ReturnType<SystemPort['installPackages']> {
+    if (packages.includes('roundcube-core'))
+      await this.commands.run({
+        program: 'debconf-set-selections',
+        args: [],
+        stdin: ROUNDCUBE_ANSWERS,
+        timeoutMs: UPDATE_TIMEOUT_MS,
+      });
     const maskings = await Promise.all(unwantedUnits.map((name) => this.planMasking(name)));
     const unit = [
       '--unit=directorate-install.service',

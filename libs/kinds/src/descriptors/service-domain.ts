@@ -18,8 +18,8 @@ export const serviceDomain = defineKind({
     service: {
       type: 'choice',
       label: 'Service',
-      help: 'What presents the certificate: the panel and API, or the SMS gateways.',
-      choices: ['panel', 'sms'],
+      help: 'What answers at this name. A domain for Adminer or webmail also turns that tool on.',
+      choices: ['panel', 'sms', 'adminer', 'webmail'],
       default: 'panel',
       isColumn: true,
     },

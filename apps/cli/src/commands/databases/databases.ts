@@ -21,6 +21,7 @@ import { sizeText } from '../../output/sizes.js';
 import { type Column, safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import type { Session } from '../../session.js';
+import { addOpenDatabase } from '../web-tools/web-tools.js';
 import { addDatabaseServiceVerbs } from './database-services.js';
 
 type Database = Schemas['DatabaseView'];
@@ -76,6 +77,7 @@ export function addDatabaseVerbs(databases: Command, sessionOf: SessionOf, promp
     flags: { ...fieldFlags(database, prompt), example: '--quota 2G' },
     help: { remove: 'remove databases; their data is kept until it is purged' },
   });
+  addOpenDatabase(databases, sessionOf);
   addTransfers(databases, sessionOf, prompt);
   addRemoved(databases, sessionOf);
 }

@@ -11,6 +11,7 @@ import { type Column, safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import type { Session } from '../../session.js';
 import { siteOf, sitesPage } from '../sites/lookup/find-site.js';
+import { addToolStatus } from '../web-tools/web-tools.js';
 
 type Authority = Schemas['CertificateAuthorityView'];
 type ServiceDomain = Schemas['ServiceDomainView'];
@@ -64,7 +65,7 @@ export function addCertificateAuthorities(program: Command, sessionOf: SessionOf
 /** Adds `service-domains list | show | add | update | remove`. */
 export function addServiceDomains(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
   const domainKind = kindOf('service-domain');
-  const noun = program.command('service-domains').description('get certificates for the panel and SMS');
+  const noun = program.command('service-domains').description('name the panel, SMS, Adminer and webmail');
   addKindCommands<ServiceDomain, ServiceDomain, ControlledOptions>(noun, sessionOf, {
     kind: domainKind,
     columns: [
@@ -74,6 +75,7 @@ export function addServiceDomains(program: Command, sessionOf: SessionOf, prompt
     ],
     flags: fieldFlags(domainKind, prompt),
   });
+  addToolStatus(noun, sessionOf);
 }
 
 /** Adds `sites https status | check`. */

@@ -16,6 +16,7 @@ const OPEN = [
   'POST /api/v1/sessions/link',
   'POST /api/v1/join-requests',
   'POST /api/v1/own-mailbox',
+  'POST /api/v1/database-sessions',
   ...['', '/start', '/callback'].map((step) => `GET /api/v1/sessions/oidc${step}`),
   'GET /api/v1/node-installer',
   'GET /api/v1/node-packages/:file',

@@ -4,10 +4,13 @@ import type { SectionContext, ViewedMachine } from '../../fleet/machine-document
 import { listMovingAddresses } from '../../sites/documents/moving-addresses.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
+import type { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { readRecentPurges } from '../model/claims.js';
 import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
+import { readToolDomains } from '../model/tool-logins.js';
 import { chooseServerAddress, findAddress } from './server-address.js';
 import type { SiteAccounts } from './site-accounts.js';
+import { readWebmailAccount } from './tool-accounts.js';
 
 type Accounts = Pick<DatabaseServer, 'databases' | 'users' | 'purgedIds'>;
 
@@ -16,16 +19,21 @@ export async function readDatabaseSections(
   tx: EntityManager,
   context: SectionContext,
   siteAccounts: SiteAccounts,
+  cipher: SecretCipher,
 ): Promise<ReadonlyMap<string, DocumentSections>> {
   const services = await readDatabaseServices(tx);
   if (services.length === 0) return new Map();
   const accounts = await siteAccounts.read(tx);
   const purges = await readRecentPurges(tx);
-  const accountsOf = (id: string): Accounts => ({
-    databases: accounts.get(id)?.databases ?? [],
-    users: accounts.get(id)?.users ?? [],
-    purgedIds: purges.filter(({ serviceId }) => serviceId === id).map((purge) => purge.id),
-  });
+  const hasAdminer = (await readToolDomains(tx, 'adminer')).length > 0;
+  const webmail = await readWebmailAccount(tx, cipher);
+  const accountsOf = (id: string): Accounts => {
+    let { databases = [], users = [] } = accounts.get(id) ?? {};
+    if (hasAdminer) users = users.concat(accounts.get(id)?.adminerUsers ?? []);
+    if (webmail?.database.id === id)
+      [databases, users] = [databases.concat(webmail.database), users.concat(webmail.user)];
+    return { databases, users, purgedIds: purges.filter(({ serviceId }) => serviceId === id).map((purge) => purge.id) };
+  };
   const moving = listMovingAddresses(context);
   const machines = context.machines.map((machine) => ({
     ...machine,

@@ -2,15 +2,19 @@ import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { DEFAULT_USER_CONNECTIONS, type HostedDatabase, type HostedDatabaseUser } from '#libs/contracts';
 import { groupBy } from '../../platform/common/group-by.js';
+import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import type { DocumentSite } from '../../sites/documents/hosting-sections.js';
 import { SiteSnapshots } from '../../sites/documents/site-snapshots.js';
 import { ALL_DEFAULT_LIMITS } from '../../sites/model/site-totals.js';
 import { type DatabaseSpec, type DatabaseUserSpec, type HeldClaim, quotaBytesOf, readClaims } from '../model/claims.js';
+import { describeToolUser } from './tool-accounts.js';
 
 interface Accounts {
   readonly serviceId: string;
   readonly databases: HostedDatabase[];
   readonly users: HostedDatabaseUser[];
+  /** One for each site that has a database. They exist on the server only while Adminer is on. */
+  readonly adminerUsers: HostedDatabaseUser[];
 }
 
 /**
@@ -22,7 +26,10 @@ export class SiteAccounts {
   private readonly bySite = new WeakMap<DocumentSite, readonly Accounts[]>();
   private readonly bySiteList = new WeakMap<readonly DocumentSite[], ReadonlyMap<string, Accounts>>();
 
-  constructor(private readonly snapshots: SiteSnapshots) {}
+  constructor(
+    private readonly snapshots: SiteSnapshots,
+    private readonly cipher: SecretCipher,
+  ) {}
 
   /** Returns the accounts by the id of their database service. Callers must not modify them. */
   async read(tx: EntityManager): Promise<ReadonlyMap<string, Accounts>> {
@@ -33,10 +40,11 @@ export class SiteAccounts {
     await this.load(tx, changed);
     const byService = new Map<string, Accounts>();
     for (const site of sites) {
-      for (const { serviceId, databases, users } of this.bySite.get(site) ?? []) {
-        const all = byService.get(serviceId) ?? { serviceId, databases: [], users: [] };
+      for (const { serviceId, databases, users, adminerUsers } of this.bySite.get(site) ?? []) {
+        const all = byService.get(serviceId) ?? { serviceId, databases: [], users: [], adminerUsers: [] };
         all.databases.push(...databases);
         all.users.push(...users);
+        all.adminerUsers.push(...adminerUsers);
         byService.set(serviceId, all);
       }
     }
@@ -53,6 +61,9 @@ export class SiteAccounts {
       const accounts = [...byService].map(([serviceId, own]) =>
         listAccounts(site, serviceId, own, users.get(site.id) ?? []),
       );
+      const owner = { id: site.id, isLocked: site.state !== 'active' };
+      for (const own of accounts.filter((one) => one.databases.length > 0))
+        own.adminerUsers.push(await describeToolUser(this.cipher, 'adminer', owner, own.databases));
       this.bySite.set(site, accounts);
     }
   }
@@ -75,6 +86,7 @@ function listAccounts(
   const share = maxConnections === DEFAULT_USER_CONNECTIONS ? {} : { maxConnections };
   return {
     serviceId,
+    adminerUsers: [],
     databases: databaseClaims.flatMap(({ id, siteId, name, spec }) =>
       spec === null ? [] : { id, siteId, name, quotaBytes: quotaBytesOf(spec) },
     ),

@@ -3,6 +3,7 @@ import { DomainError } from '#libs/errors';
 import { type KindOf, nounOf, type SpecOf } from '#libs/kinds';
 import type { SiteState } from '../../sites/model/site.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
+import { isToolLogin } from './tool-logins.js';
 
 export type DatabaseSpec = SpecOf<KindOf<'database'>>;
 export type DatabaseUserSpec = SpecOf<KindOf<'database-user'>>;
@@ -60,6 +61,10 @@ export async function claimName(tx: EntityManager, { id, kind, name, siteId, ser
     [kind, name],
   );
   if (present === undefined) {
+    if (isToolLogin(name)) {
+      const faults = [{ pointer: '/name', message: 'is reserved' }];
+      throw new DomainError('name-taken', `The name ${name} is reserved for Adminer and webmail.`, { faults });
+    }
     await tx.query('INSERT INTO database_claim (id, kind, name, site_id, service_id) VALUES ($1, $2, $3, $4, $5)', [
       id,
       kind,

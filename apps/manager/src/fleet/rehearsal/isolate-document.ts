@@ -26,6 +26,7 @@ const RULES: { readonly [Name in keyof Sections]: Rule<Sections[Name]> } = {
   clusterPorts: ({ ports }, ownAddresses) => ({ ports, addresses: [...ownAddresses] }),
   nat: drop,
   trustedProxies: keep,
+  webTools: drop,
   copies: drop,
   outsideCopies: drop,
   externalQuotas: drop,

@@ -11,6 +11,8 @@ export const SERVICE_TITLES: Readonly<Record<Service, string>> = {
   panel: 'the panel',
   sms: 'the SMS gateways',
   mail: 'the mail service',
+  adminer: 'Adminer',
+  webmail: 'webmail',
 };
 
 export interface DomainsOfService {

@@ -16,6 +16,7 @@ import { inMail, inRelay } from './mail-secrets.js';
 import { inPool, SEALED } from './seal-mark.js';
 import { inSms } from './sms-secrets.js';
 import { inUploadAccounts, inUploads } from './upload-secrets.js';
+import { inWebTools } from './web-tool-secrets.js';
 
 type Secretive = Pick<MachineState, 'director' | 'sections'>;
 type Sites = NonNullable<NonNullable<MachineState['sections']>['sites']>;
@@ -42,6 +43,7 @@ export function sealedSecretsOf({ director, sections }: Secretive): Set<string> 
   if (sections?.lookout !== undefined) inLookout(sections.lookout, (secret) => (keys.push(secret), secret));
   if (sections?.dns !== undefined) inDns(sections.dns, (secret) => (keys.push(secret), secret));
   if (sections?.mail !== undefined) inMail(sections.mail, (secret) => (keys.push(secret), secret));
+  if (sections?.webTools !== undefined) inWebTools(sections.webTools, (secret) => (keys.push(secret), secret));
   if (sections?.uploads !== undefined) inUploads(sections.uploads, (secret) => (keys.push(secret), secret));
   if (sections?.backupDestination !== undefined)
     inBackupDestination(sections.backupDestination, (secret) => (keys.push(secret), secret));
@@ -92,6 +94,7 @@ const inSections = (
   ...(sections.hostMonitors === undefined ? {} : { hostMonitors: sections.hostMonitors.map(change.health) }),
   ...(sections.dns === undefined ? {} : { dns: inDns(sections.dns, change.password) }),
   ...(sections.mail === undefined ? {} : { mail: inMail(sections.mail, change.password) }),
+  ...(sections.webTools && { webTools: inWebTools(sections.webTools, change.password) }),
   ...(sections.uploads === undefined ? {} : { uploads: inUploads(sections.uploads, change.key) }),
   ...(sections.writerRoles === undefined ? {} : { writerRoles: inRoles(sections.writerRoles, change) }),
   ...(sections.arbiter === undefined ? {} : { arbiter: inArbiter(sections.arbiter, change) }),

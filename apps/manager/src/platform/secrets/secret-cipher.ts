@@ -1,4 +1,4 @@
-import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
+import { createCipheriv, createDecipheriv, hkdfSync, randomBytes } from 'node:crypto';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { Inject, Injectable } from '@nestjs/common';
@@ -17,8 +17,22 @@ export class SecretCipher {
 
   constructor(@Inject(MANAGER_CONFIG) private readonly config: ManagerConfig) {}
 
-  async encrypt(secret: string): Promise<string> {
-    const nonce = randomBytes(NONCE_BYTES);
+  encrypt(secret: string): Promise<string> {
+    return this.encryptWith(randomBytes(NONCE_BYTES), secret);
+  }
+
+  /** Returns a secret that need not be stored, because the same purpose always gives the same secret. */
+  async derive(purpose: string): Promise<string> {
+    return Buffer.from(hkdfSync('sha256', await this.readKey(), '', purpose, KEY_BYTES)).toString('hex');
+  }
+
+  /** Encrypts a derived secret to the same text each time, so that the documents which contain it do not change. */
+  async encryptRepeatably(secret: string): Promise<string> {
+    const nonce = Buffer.from(await this.derive(`nonce of ${secret}`), 'hex').subarray(0, NONCE_BYTES);
+    return this.encryptWith(nonce, secret);
+  }
+
+  private async encryptWith(nonce: Buffer, secret: string): Promise<string> {
     const cipher = createCipheriv('aes-256-gcm', await this.readKey(), nonce);
     const encrypted = Buffer.concat([cipher.update(secret, 'utf8'), cipher.final()]);
     return Buffer.concat([nonce, cipher.getAuthTag(), encrypted]).toString('base64');

@@ -9,6 +9,7 @@ import {
   SHELL_PORT,
   SMS_PEER_PORT,
   SMS_PORTS,
+  WEB_TOOL_UIDS,
 } from '#libs/contracts';
 import { SITE_UIDS } from '#libs/domain';
 import { APACHE_PORTS } from '#libs/sites';
@@ -80,5 +81,6 @@ export function renderPortRules(sections: DocumentSections): string {
   chain output {
     type filter hook output priority filter
     meta skuid ${SITE_UIDS.first}-${SITE_UIDS.last} goto from_site
+    meta skuid ${renderSet(Object.values(WEB_TOOL_UIDS))} tcp dport ${renderSet(INTERNAL_PORTS)} goto to_internal_port
   }`;
 }

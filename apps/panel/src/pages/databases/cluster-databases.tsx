@@ -8,6 +8,7 @@ import { AreaAlarms } from '../../ui/area-alarms.js';
 import { MissingPackages } from '../../ui/missing-packages.js';
 import { Page } from '../../ui/page.js';
 import type { Column } from '../../ui/table/columns.js';
+import { WebToolCard } from '../web-tools/tool-card.js';
 import { SIZE_COLUMN, STATE_COLUMN } from './database-cards.js';
 
 const t = texts.clusterPages;
@@ -25,5 +26,6 @@ export const DatabasesPage = (): ReactElement => (
     <WithService type="database-service">
       {() => <AllSitesList kind={kindOf('database')} tab="databases" columns={COLUMNS} />}
     </WithService>
+    <WebToolCard tool="adminer" />
   </Page>
 );

@@ -14,6 +14,7 @@ import { space } from '../../ui/space.js';
 import { StateLabel } from '../../ui/state-label.js';
 import { ColumnTable } from '../../ui/table/column-table.js';
 import type { Column } from '../../ui/table/columns.js';
+import { OpenDatabaseButton } from '../web-tools/tool-buttons.js';
 import { TransferDialog } from './transfer-dialog.js';
 
 type Site = Schemas['SiteView'];
@@ -109,7 +110,11 @@ export function DatabaseCards({ site }: { site: Site }): ReactElement {
         site={site}
         about={t.about}
         moreColumns={[SIZE_COLUMN, STATE_COLUMN]}
-        moreButtons={(database) => [button('dump', database), button('import', database)]}
+        moreButtons={(database) => [
+          <OpenDatabaseButton key="open" siteId={site.id} database={database} />,
+          button('dump', database),
+          button('import', database),
+        ]}
       />
       <SiteObjectsCard<User>
         kind={kindOf('database-user')}

@@ -11,6 +11,7 @@ import { MissingPackages } from '../../ui/missing-packages.js';
 import { Nothing, Page } from '../../ui/page.js';
 import type { Column } from '../../ui/table/columns.js';
 import { STATE_COLUMN } from '../../ui/table/state-column.js';
+import { WebToolCard } from '../web-tools/tool-card.js';
 import { MailQueue } from './mail-queue.js';
 import { MailServiceCard } from './mail-service-card.js';
 import { MailTrace } from './mail-trace.js';
@@ -62,6 +63,7 @@ export const MailServicePage = (): ReactElement => (
     <MissingPackages />
     <AreaAlarms of={['/mail/service']} />
     <MailServiceCard />
+    <WebToolCard tool="webmail" />
     <SingleObjectCard<Schemas['MailRelayView']>
       kind={kindOf('mail-relay')}
       title={mailRelay.title}

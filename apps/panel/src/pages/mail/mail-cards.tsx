@@ -11,6 +11,7 @@ import { texts } from '../../texts/index.js';
 import { Loaded } from '../../ui/page.js';
 import type { Column } from '../../ui/table/columns.js';
 import { STATE_COLUMN } from '../../ui/table/state-column.js';
+import { WebmailButton } from '../web-tools/tool-buttons.js';
 import { ClientSettingsDialog } from './client-settings-dialog.js';
 import { AddressForm, MailDomainForm } from './mail-forms.js';
 import { MailSettingsCard } from './mail-settings-card.js';
@@ -48,14 +49,17 @@ function Cards({ site, domains }: { site: Schemas['SiteView']; domains: readonly
             about={t.aboutMailboxes}
             moreColumns={MAILBOX_COLUMNS}
             moreButtons={({ name }) => (
-              <Button
-                variant="link"
-                size="sm"
-                aria-label={texts.mailAddresses.connectTo(name)}
-                onClick={() => setConnected(name)}
-              >
-                {texts.mailAddresses.connect}
-              </Button>
+              <>
+                <WebmailButton address={name} />
+                <Button
+                  variant="link"
+                  size="sm"
+                  aria-label={texts.mailAddresses.connectTo(name)}
+                  onClick={() => setConnected(name)}
+                >
+                  {texts.mailAddresses.connect}
+                </Button>
+              </>
             )}
             form={(present, onClose) => <AddressForm {...form} type="mailbox" present={present} onClose={onClose} />}
           />

@@ -35,9 +35,9 @@ export const https = {
   },
   serviceDomains: {
     title: 'Service domains',
-    about: 'The panel and the SMS gateways get automatic certificates for these names.',
+    about: 'The panel, the SMS gateways, Adminer and webmail get automatic certificates for these names.',
     emptyWhy: 'Add the name at which you open the panel. Its address must be reachable on port 80.',
-    services: { panel: 'Panel and API', sms: 'SMS gateways' },
+    services: { panel: 'Panel and API', sms: 'SMS gateways', adminer: 'Adminer (Open database)', webmail: 'Webmail' },
     certificate: 'Certificate',
   },
   authorities: {

@@ -1,0 +1,99 @@
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { Clock } from '../../../apps/manager/src/platform/config/clock.js';
+import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
+import { readItems } from '../../../apps/manager/src/recovery/read-parts.js';
+import { problemOf } from '../harness/api-client.js';
+import { TestCluster } from '../harness/cluster.js';
+import { addOwnedSite, type OwnedSite, requireAccepted } from '../harness/hosting-provider.js';
+import { MailNode } from '../harness/mail-node.js';
+import { queueTls } from '../harness/queue-tls.js';
+import { runCli } from '../redundancy/command-line.js';
+
+const PATIENT = { timeout: 60_000, interval: 500 };
+let cluster: TestCluster;
+let nodes: [MailNode, MailNode, MailNode];
+let shop: OwnedSite;
+const ids = { database: '', service: '' };
+
+const cli = (line: string): Promise<string> => runCli(cluster.manager, cluster.stores, line, 0);
+const add = (path: string, spec: object) => requireAccepted(cluster.admin.post(path, { name: 'main', spec }));
+const askForLink = () => shop.owner.post(`/databases/${ids.database}/link`, {});
+const redeem = (url: string) =>
+  cluster.manager.stranger().post('/database-sessions', { token: new URL(url).hash.slice(1) });
+
+beforeAll(async () => {
+  cluster = await TestCluster.start({ redisTls: queueTls });
+  nodes = await MailNode.joinThree(cluster.manager, cluster.stores);
+  await cluster.setUp();
+  await cluster.admin.patch(`/nodes/${nodes[0].machine.id}`, { spec: { roles: ['app-server', 'mail'] } });
+  await cluster.admin.post('/addresses', { spec: { address: '192.0.2.80' } });
+  await add('/stores', { kind: 'external', servers: ['10.77.0.40'], path: '/www' });
+  await cli('login');
+});
+afterAll(async () => {
+  for (const node of nodes) await node.leave();
+  await cluster.stop();
+});
+
+describe('Adminer and webmail', () => {
+  it('say what is missing, and name no node to an owner', async () => {
+    await cli('service-domains add webmail --service webmail --domain webmail.hosting.example');
+    expect(await cli('service-domains tools')).toMatch(/Adminer is not set up[^]*needs the mail service/);
+    await add('/mail-services', { hostName: 'mail.hosting.example', address: '10.77.0.25', store: 'main' });
+    expect(await cli('service-domains tools')).toContain('needs a database service');
+    ids.service = await add('/database-services', { nodeId: nodes[0].machine.id });
+    shop = await addOwnedSite(cluster, 'shop');
+    ids.database = await requireAccepted(shop.owner.post('/databases', { site: 'shop', name: 'shop_wp', spec: {} }));
+    expect(problemOf(await askForLink()).detail).toBe('Adminer is not set up. Ask your hosting provider.');
+
+    await cli('service-domains add adminer --service adminer --domain db.hosting.example');
+    for (const node of nodes) node.webTools = [{ name: 'adminer', problem: null }];
+    nodes[1].webTools = [{ name: 'adminer', problem: 'Adminer is starting' }];
+    await expect.poll(() => cli('service-domains tools'), PATIENT).toContain('On node-2, Adminer is starting.');
+    expect(problemOf(await askForLink()).detail).toMatch(/^Adminer is unavailable right now/);
+    nodes[1].webTools = nodes[0].webTools;
+    await expect.poll(() => cli('service-domains tools'), PATIENT).toContain('runs at https://db.hosting.example/');
+  });
+
+  it('accept a link once and for a minute, and record who asked for it', async () => {
+    const { url } = (await askForLink()).body as { url: string };
+    expect((await Promise.all([redeem(url), redeem(url)])).map(({ status }) => status).sort((a, b) => a - b)).toEqual([
+      200, 401,
+    ]);
+    expect((await cluster.admin.get('/audit?action=database.open')).text).toContain(shop.userId);
+
+    const late = await cli('databases open shop shop_wp');
+    const now = vi.spyOn(cluster.manager.app.get(Clock), 'now').mockImplementation(() => new Date(Date.now() + 61_000));
+    const { status } = await redeem(late);
+    now.mockRestore();
+    expect(status).toBe(401);
+  });
+
+  it('have their secrets on the nodes, but not in PostgreSQL', async () => {
+    await expect.poll(() => nodes[0].document?.sections?.webTools?.adminer, PATIENT).toBeDefined();
+    const { adminer, webmail } = nodes[0].document?.sections?.webTools ?? {};
+    const [row] = await cluster.manager.query<{ dump: string }>(
+      `SELECT schema_to_xml('public', false, false, '')::text AS dump`,
+    );
+    const secrets = [adminer?.key, webmail?.key, webmail?.database.password].map(String);
+    expect(new Set(secrets.filter((secret) => /^[\da-f]{64}$/.test(secret))).size).toBe(3);
+    expect(secrets.filter((secret) => row?.dump.includes(secret) !== false)).toEqual([]);
+  });
+
+  it("keep webmail's database from sites, and include it in a recovery", async () => {
+    const name = `webmail_${ids.service.toLowerCase()}`;
+    expect(problemOf(await shop.owner.post('/databases', { site: 'shop', name, spec: {} })).detail).toContain(
+      'reserved for Adminer and webmail',
+    );
+    const { reader } = cluster.manager.app.get(Transactor);
+    expect(await readItems(reader, { id: ids.service, kind: 'database-service', name: 'main' })).toMatchObject([
+      { name: 'shop_wp' },
+      { name },
+    ]);
+  });
+
+  it('give no link for a suspended site', async () => {
+    await cluster.admin.patch(shop.path, { spec: { state: 'suspended' } });
+    expect(problemOf(await cluster.admin.post(`/databases/${ids.database}/link`, {})).detail).toContain('is suspended');
+  });
+});
