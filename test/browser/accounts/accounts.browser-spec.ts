@@ -15,7 +15,7 @@ let admin: Page;
 let customer: Page;
 
 const press = (page: Page, name: string) => page.getByRole('button', { name }).last().click();
-const open = (page: Page, path: string) => page.locator(`nav a[href$="${path}"]`).first().click();
+const open = (page: Page, path: string) => page.goto(new URL(`/panel${path}`, page.url()).href);
 
 async function fill(page: Page, fields: Record<string, string>): Promise<void> {
   for (const [label, value] of Object.entries(fields))

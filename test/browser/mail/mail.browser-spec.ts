@@ -9,6 +9,7 @@ import type { Stores } from '../../e2e/harness/stores.js';
 import { openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
+import { openMenu } from '../harness/menu.js';
 import { openSiteTab } from '../harness/site-page.js';
 
 let cluster: TestCluster;
@@ -63,11 +64,6 @@ describe('mail in the panel', () => {
     await dialog().getByLabel('Store').getByText('main').waitFor({ state: 'attached' });
     await save();
     await page.getByText('mail.hosting.example at 10.77.0.25, on node-1.').waitFor();
-    await button('Show the queue').click();
-    await page.getByText('Connection refused').waitFor();
-    await page.getByLabel('Address, Message-ID or queue id').fill('secret@');
-    await page.keyboard.press('Enter');
-    await page.getByText('to=<secret@example.org>, status=deferred').waitFor();
     await button('Show blocked logins').click();
     await button('Unblock 198.51.100.7').click();
     await expect
@@ -76,6 +72,13 @@ describe('mail in the panel', () => {
     await button('DNS records of the host name').click();
     await page.getByText('directorate._domainkey.mail.hosting.example').waitFor();
     await expectFit(page, 'mail-service');
+    await openMenu(page, 'Mail', 'Trace');
+    await page.getByLabel('Address, Message-ID or queue id').fill('secret@');
+    await page.keyboard.press('Enter');
+    await page.getByText('to=<secret@example.org>, status=deferred').waitFor();
+    await openMenu(page, 'Mail', 'Queue');
+    await page.getByText('Connection refused').waitFor();
+    await expectFit(page, 'mail-queue');
     await button(`Discard ${QUEUED.queueId}`).click();
     await dialog().getByRole('button', { name: 'Discard' }).click();
     await dialog().waitFor({ state: 'detached' });

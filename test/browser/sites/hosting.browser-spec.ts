@@ -965,6 +965,7 @@ describe('automatic HTTPS', () => {
     const dialog = page.getByRole('dialog');
     await open('Settings', 'HTTPS');
     await button('Add certificate authority').click();
+    await dialog.getByLabel('Provider').selectOption({ label: 'Other' });
     await dialog.getByRole('textbox', { name: /^Name\W*$/ }).fill('pebble');
     await dialog.getByRole('textbox', { name: 'Directory URL' }).fill(pebble.directoryUrl);
     await dialog.getByRole('button', { name: 'More settings' }).click();

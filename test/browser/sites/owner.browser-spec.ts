@@ -87,9 +87,7 @@ afterAll(async () => {
 
 it('lands the owner on their only site, with its tabs in the sidebar', async () => {
   expect(await page.getByRole('link', { name: 'Open site' }).getAttribute('href')).toBe('http://shop.example/');
-  expect(await page.getByRole('link', { name: 'WordPress admin' }).getAttribute('href')).toBe(
-    'http://shop.example/wp-admin/',
-  );
+  expect(await page.getByRole('link', { name: 'wp-admin' }).getAttribute('href')).toBe('http://shop.example/wp-admin/');
   expect(await listSiteTabs(page).allInnerTexts()).toEqual(Object.keys(DIALOGS));
   expect(await page.getByRole('main').getByRole('navigation', { name: 'Site sections' }).count()).toBe(0);
   await expectFit(page, 'owner-overview');

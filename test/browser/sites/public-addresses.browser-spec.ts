@@ -10,7 +10,7 @@ let cluster: TestCluster;
 let browser: Browser;
 let page: Page;
 
-const open = (path: string) => page.locator(`nav a[href$="${path}"]`).first().click();
+const open = (path: string) => page.goto(new URL(`/panel${path}`, page.url()).href);
 
 async function startAdding(fields: Record<string, string>): Promise<void> {
   await page.getByRole('main').getByRole('button', { name: /^Add / }).first().click();

@@ -45,6 +45,7 @@ export function AddressField({ value, domains, help, onChange }: AddressFieldPro
               id={id}
               value={value.localPart}
               placeholder="info"
+              size={8}
               autoComplete="off"
               autoCapitalize="none"
               aria-describedby={describedBy}

@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { useParams } from '@tanstack/react-router';
-import type { ReactElement } from 'react';
+import { useEffect, type ReactElement } from 'react';
 import { siteQuery } from '../../api/hosting.js';
 import { texts } from '../../texts/index.js';
 import { ObjectPage } from '../../ui/object-page.js';
@@ -16,6 +16,10 @@ export function SitePage(): ReactElement {
   const { siteId = '', tab: wanted } = useParams({ strict: false });
   const tab = SITE_TABS.find((one) => one === wanted);
   const query = useQuery(siteQuery(siteId));
+  // The router resets only the window's scroll position, but it is the main area that scrolls.
+  useEffect(() => {
+    document.querySelector('main')?.scrollTo(0, 0);
+  }, [tab]);
   return (
     <ObjectPage
       key={siteId}

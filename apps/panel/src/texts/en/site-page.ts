@@ -18,7 +18,7 @@ export const sitePage = {
     },
     restoreFirst: 'The site is deleted. Restore it to use this page.',
     open: 'Open site',
-    wordpressAdmin: 'WordPress admin',
+    wordpressAdmin: 'wp-admin',
     moreActions: 'More actions',
     changeDomains: 'Change domains…',
     hosting: 'Hosting',
