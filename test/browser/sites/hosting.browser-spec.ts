@@ -1016,14 +1016,18 @@ describe('ten thousand sites', () => {
       ...site,
       id: `S${at}`,
       title: `s${at}.example`,
-      status: { ...site.status, nodes: [], state: at === 9876 ? 'down' : 'up' },
+      status: {
+        ...site.status,
+        nodes: [],
+        availability: { state: at === 9876 ? 'down' : 'working', reason: '', spare: 'ready', spareReason: '' },
+      },
     }));
     const sent = new Set<string>();
     await page.route('**/api/v1/sites?*', (route) => {
       const query = new URL(route.request().url()).searchParams;
       const found = all
         .filter(({ title }) => title.includes(query.get('search') ?? ''))
-        .filter(({ status }) => query.get('only') !== 'unhealthy' || status.state !== 'up');
+        .filter(({ status }) => query.get('only') !== 'unavailable' || status.availability.state !== 'working');
       const from = Number(query.get('cursor'));
       const to = from + Number(query.get('limit'));
       const items = found.slice(from, to);

@@ -62,7 +62,7 @@ export const firstSitesQuery = (filter: SiteFilter, count: number) =>
         cursor = page.next;
       }
       const hasMore = cursor !== null;
-      const unhealthy = hasMore ? await fetchSites({ ...filter, only: 'unhealthy', limit: SITES_PER_PAGE }) : null;
+      const unhealthy = hasMore ? await fetchSites({ ...filter, only: 'unavailable', limit: SITES_PER_PAGE }) : null;
       for (const site of unhealthy?.items ?? []) sites.set(site.id, site);
       return { items: [...sites.values()], hasMore };
     },

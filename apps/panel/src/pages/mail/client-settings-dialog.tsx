@@ -4,6 +4,7 @@ import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
 import { Fact } from '../../ui/fact.js';
 import { SecretDialog } from '../../ui/secret/secret-dialog.js';
+import { WebmailButton } from '../web-tools/tool-buttons.js';
 
 const t = texts.mailAddresses;
 
@@ -27,6 +28,9 @@ export function ClientSettingsDialog({ address, domains, secrets = {}, onClose }
         <Fact term={t.incoming}>{t.incomingPorts}</Fact>
         <Fact term={t.outgoing}>{t.outgoingPorts}</Fact>
       </DescriptionList>
+      <div>
+        <WebmailButton address={address} />
+      </div>
     </>
   );
   if (Object.keys(secrets).length > 0)

@@ -2,9 +2,8 @@ import { Link } from '@tanstack/react-router';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
 import type { Column } from '../../ui/table/columns.js';
-import { healthColumn } from '../../ui/table/common-columns.js';
+import { spareColumn, worksColumn } from '../../ui/table/availability-columns.js';
 import { describeDisk, describePhp, findLastBackup, judgeHttps, LastBackup, SiteHttps } from './site-facts.js';
-import { siteHealth } from './site-health.js';
 
 type Site = Schemas['SiteView'];
 const t = texts.sitePage;
@@ -27,7 +26,8 @@ const buildColumns = (isForOperators: boolean): readonly Column<Site>[] => [
       </>
     ),
   },
-  healthColumn(siteHealth),
+  worksColumn<Site>(({ spec }) => (spec.state === 'active' ? undefined : texts.sites.resting[spec.state])),
+  ...(isForOperators ? [spareColumn<Site>()] : []),
   {
     heading: t.https,
     value: (site) => HTTPS_WORST_FIRST.indexOf(judgeHttps(site)),

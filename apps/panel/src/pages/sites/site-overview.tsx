@@ -1,4 +1,4 @@
-import { Alert, Card, CardBody, CardTitle } from '@patternfly/react-core';
+import { Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { Link } from '@tanstack/react-router';
 import type { ReactElement, ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
@@ -7,30 +7,27 @@ import { useIsCustomer } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
 import { day } from '../../texts/times.js';
 import { MissingPackages } from '../../ui/missing-packages.js';
-import { StateLabel } from '../../ui/state-label.js';
+import { AvailabilityLabels } from '../../ui/availability.js';
 import { Usage } from '../../ui/usage.js';
 import { UsageCard } from '../accounts/usage-card.js';
 import { RecentActivityCard } from './activity/activity-cards.js';
 import { TrafficCard } from './logs/traffic-card.js';
 import { OperatorCards } from './operator-cards.js';
 import { describeDisk, describePhp, LastBackup, SiteHttps } from './site-facts.js';
-import { siteHealth } from './site-health.js';
 import type { SiteTab } from './site-tabs.js';
 
 type Site = Schemas['SiteView'];
 const t = texts.sitePage;
 
 function State({ site }: { site: Site }): ReactElement {
-  const { state, reason } = siteHealth(site);
-  const { archivedAt } = site.status;
-  if (state === 'off')
-    return <p className="mark mark-said">{archivedAt === null ? reason : texts.sites.deleted(day(archivedAt))}</p>;
-  if (state === 'down' || state === 'degraded')
-    return <Alert isInline component="h2" variant={state === 'down' ? 'danger' : 'warning'} title={reason} />;
+  const isCustomer = useIsCustomer();
+  const { availability, archivedAt, state, reason } = site.status;
+  const offText = archivedAt === null ? texts.sites.resting.suspended : texts.sites.deleted(day(archivedAt));
   return (
-    <p>
-      <StateLabel state={state} />
-    </p>
+    <div className="wrap">
+      <AvailabilityLabels availability={availability} offText={offText} hidesSpare={isCustomer} />
+      {!isCustomer && state !== 'up' && archivedAt === null && <p className="soft">{reason}</p>}
+    </div>
   );
 }
 
