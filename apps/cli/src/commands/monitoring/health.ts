@@ -19,21 +19,32 @@ const PARTS: readonly Column<Part>[] = [
 export function addHealth(program: Command, sessionOf: SessionOf): void {
   program
     .command('health')
+    .alias('status')
     .description('show the health of the cluster and its parts')
     .option('--check', 'exit with status 1 unless everything is up')
     .action(async (options: { readonly check?: boolean }, command: Command) => {
       const session = sessionOf(command);
       const { body } = unwrap(await session.api.GET('/api/v1/health'));
-      session.printer.summary(body, renderHealth(body));
+      // A manager before release 0.4 has no summary.
+      const summary = session.printer.isBrief ? (await session.api.GET('/api/v1/health/summary')).data : undefined;
+      session.printer.summary(body, renderHealth(body, summary));
       if (options.check !== true || body.state === 'up') return;
       throw new OperationFailed(`The cluster is ${body.state}: ${body.reason}`, undefined, EXIT.refused);
     });
 }
 
-function renderHealth(health: Schemas['HealthView']): string {
+function renderHeadline({ headline, siteProblems }: Schemas['HealthSummaryView']): string[] {
+  const problems = siteProblems.map(({ text, count, sites }) => {
+    const more = count > sites.length ? ` and ${count - sites.length} more` : '';
+    return `  ${safeText(`${text}: ${sites.map(({ title }) => title).join(', ')}${more}`)}`;
+  });
+  return [safeText(`${headline}.`), ...problems];
+}
+
+function renderHealth(health: Schemas['HealthView'], summary: Schemas['HealthSummaryView'] | undefined): string {
   const { state, reason, parts, nodes, virtualServices, outages, openAlarms, unwatched } = health;
   return [
-    ...(health.isRehearsal === true ? [REHEARSAL, ''] : []),
+    ...(health.isRehearsal === true ? [REHEARSAL, ''] : summary === undefined ? [] : renderHeadline(summary)),
     safeText(`The cluster is ${state}: ${reason}`),
     '',
     renderTable(
