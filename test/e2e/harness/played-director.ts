@@ -71,6 +71,8 @@ export class PlayedDirector {
   private timer: NodeJS.Timeout | undefined;
   /** The number of open connections on each server, by address. */
   readonly connections = new Map<string, number>();
+  /** The addresses of the servers that fail their health checks. */
+  readonly failing = new Set<string>();
   /** Other hosts on the segment: address → MAC. */
   readonly holders = new Map<string, string>();
   /** While true, the director does not apply its newest document. */
@@ -152,7 +154,11 @@ export class PlayedDirector {
   private observed(server: DirectorRealServer): ObservedRealServer {
     const { id, address, port, config } = server;
     const isDraining = server.adminState === 'drain';
-    const weight = isDraining ? 0 : config.weight;
+    const isFailing = this.failing.has(address);
+    const result = isFailing
+      ? { state: 'down' as const, reason: 'timed out' }
+      : { state: 'up' as const, reason: 'connected' };
+    const weight = isDraining || isFailing ? 0 : config.weight;
     return {
       id,
       address,
@@ -160,7 +166,7 @@ export class PlayedDirector {
       role: 'pool',
       checks: [],
       config: { ...config, weight },
-      health: { state: 'up', reason: 'connected', since: SINCE, consecutive: 3, lastLatencyMs: 1 },
+      health: { ...result, since: SINCE, consecutive: 3, lastLatencyMs: 1 },
       causes: [
         { stage: 'probe', text: `TCP to ${address} connected in 1 ms.`, since: SINCE },
         { stage: 'weight', text: `The kernel gets weight ${weight}.`, since: SINCE },

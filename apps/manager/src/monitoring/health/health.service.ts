@@ -26,6 +26,7 @@ import {
   ignoreAppServersInMaintenance,
   judgeDatabaseService,
   judgeDns,
+  judgeMail,
   judgeUploads,
   readHostingConditions,
 } from './hosting-conditions.js';
@@ -132,14 +133,23 @@ export class HealthService {
       isReported((report) => report[list]),
     );
     const leftOutIds = this.rehearsal.isOn ? await readLeftOutIds(this.transactor.reader) : new Set<string>();
+    const databases = isReported(({ databaseServers }) => databaseServers)
+      ? [...(await this.databases.read()).values()]
+      : [];
+    const mail = machines.some(({ roles }) => roles.includes('mail')) ? await this.mail.read() : null;
+    const startingIds = new Set(
+      [...databases, mail].flatMap((one) => (one?.availability.state === 'starting' ? one.service.id : [])),
+    );
     return {
       ...(hasHosting ? await this.readHosting(machines, leftOutIds) : {}),
-      databases: isReported(({ databaseServers }) => databaseServers) ? await this.readDatabases(leftOutIds) : [],
+      databases: databases
+        .filter(({ service }) => !leftOutIds.has(service.id))
+        .flatMap((one) => judgeDatabaseService(one, this.clock.now(), startingIds.has(one.service.id)) ?? []),
       dns: machines.some(({ roles }) => roles.includes('dns')) ? judgeDns(this.reports.readFor(machines)) : [],
-      mail: machines.some(({ roles }) => roles.includes('mail')) ? await this.readMail(leftOutIds) : [],
+      mail: mail === null || leftOutIds.has(mail.service.id) ? [] : [judgeMail(mail, startingIds.has(mail.service.id))],
       sms: machines.some(isGateway) && !this.rehearsal.isOn ? judgeSms(await this.sms.read()) : [],
       redundancy: [
-        ...(isReported(({ writerRoles }) => writerRoles) ? await this.readRedundancy() : []),
+        ...(isReported(({ writerRoles }) => writerRoles) ? await this.readRedundancy(startingIds) : []),
         ...(isReported(({ failover }) => failover?.groups) ? await this.readVirtualIps() : []),
       ],
     };
@@ -155,30 +165,18 @@ export class HealthService {
     return { ...conditions, uploads: judgeUploads(nodes) };
   }
 
-  private async readDatabases(leftOutIds: ReadonlySet<string>): Promise<Condition[]> {
-    const services = await this.databases.read();
-    return [...services.values()]
-      .filter(({ service }) => !leftOutIds.has(service.id))
-      .flatMap((service) => judgeDatabaseService(service, this.clock.now()) ?? []);
-  }
-
-  private async readMail(leftOutIds: ReadonlySet<string>): Promise<Condition[]> {
-    const condition = await this.mail.read();
-    if (condition === null || leftOutIds.has(condition.service.id)) return [];
-    const { service, state, reason } = condition;
-    return [{ state, reason: `The mail service ${service.name} is ${state}: ${reason}` }];
-  }
-
   private async readVirtualIps(): Promise<Condition[]> {
     return (await this.failover.listAddressFaults()).map((reason) => ({ state: 'degraded', reason }));
   }
 
-  private async readRedundancy(): Promise<Condition[]> {
+  private async readRedundancy(startingIds: ReadonlySet<string>): Promise<Condition[]> {
     const snapshot = await this.roles.snapshot();
     const roles = roleViews(snapshot);
     if (roles.length === 0) return [];
     return [
-      ...roles.map(judgeRole),
+      ...roles.map((role): Condition =>
+        startingIds.has(role.id) ? { state: 'degraded', reason: `${role.name} is starting.` } : judgeRole(role),
+      ),
       ...voterTroubles(snapshot).map((reason) => ({ state: 'degraded' as const, reason })),
     ];
   }

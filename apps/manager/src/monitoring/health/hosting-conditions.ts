@@ -13,6 +13,7 @@ import { conditionOf, type StoreCondition } from '../../storage/stores/store-sta
 import { judgeUploadServers } from '../../sites/uploads/upload-condition.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
 import { readSiteNodeAddresses } from '../../sites/core/site-addresses.js';
+import type { MailCondition } from '../../mail/status/mail-conditions.js';
 
 type Site = Pick<SiteEntity, 'id' | 'name' | 'state' | 'storeId' | 'createdAt' | 'virtualIp'> & {
   readonly domain: string | null;
@@ -88,13 +89,24 @@ export function judgeSite(domain: string, { state, reason, nodes }: SiteConditio
   return { state, reason: `The site ${domain} is ${state}: ${reason}` };
 }
 
-/** A service that is starting counts as down, because no site can use it. Returns null while a new service starts. */
-export function judgeDatabaseService({ service, state, reason }: ServiceCondition, now: Date): Condition | null {
+/** A service that starts again counts as down, because no site can use it. Returns null in a new service's first minute. */
+export function judgeDatabaseService(
+  { service, state, reason }: ServiceCondition,
+  now: Date,
+  isFirstStart = false,
+): Condition | null {
   if (state === 'starting' && isRecent(service, now)) return null;
+  if (isFirstStart) return { state: 'degraded', reason: `The database service ${service.name} is starting: ${reason}` };
   return {
     state: state === 'starting' ? 'down' : state,
     reason: `The database service ${service.name} is ${state}: ${reason}`,
   };
+}
+
+/** The first start is no outage, because nobody depends on the service yet. */
+export function judgeMail({ service: { name }, state, reason }: MailCondition, isFirstStart: boolean): Condition {
+  if (isFirstStart) return { state: 'degraded', reason: `The mail service ${name} is starting: ${reason}` };
+  return { state, reason: `The mail service ${name} is ${state}: ${reason}` };
 }
 
 /** Judges each upload protocol that is in use. A silent app server is left out, because it is a problem of its own. */

@@ -69,7 +69,9 @@ function ofEtcdVersions(snapshot: RolesSnapshot): NewAlarm[] {
   return message === '' ? [] : [{ code: 'role-etcd-version', severity: 'warning', subject: REDUNDANCY, message, hint }];
 }
 
-function unserved({ id, name, state, reason, holder, since }: WriterRoleView, now: Date): NewAlarm[] {
+function unserved({ id, name, state, reason, holder, since, kind, epoch }: WriterRoleView, now: Date): NewAlarm[] {
+  // These services have alarms of their own for a first start that fails.
+  if (epoch === 0 && state === 'vacant' && (kind === 'mail' || kind === 'database')) return [];
   const isStuck = state === 'moving' && since !== null && now.getTime() - Date.parse(since) > MOVING_MS;
   // No alarm is raised for the role if its holder renews the lease but does not report, because the holder's node
   // already has an alarm.
