@@ -60,6 +60,12 @@ export const healthQuery = queryOptions({
   refetchInterval: POLL_MS,
 });
 
+export const summaryQuery = queryOptions<Schemas['HealthSummaryView']>({
+  queryKey: ['health', 'summary'],
+  queryFn: () => answerOf(api.GET('/api/v1/health/summary')),
+  refetchInterval: POLL_MS,
+});
+
 export const operationsQuery = queryOptions({
   queryKey: ['operations', 'latest'],
   queryFn: () => answerOf(api.GET('/api/v1/operations', { params: { query: { limit: 20 } } })),

@@ -103,6 +103,7 @@ const SECTIONS: readonly Section[] = [
     unfolds: onlyBalances,
     views: [
       { to: '/nodes', text: nav.allNodes },
+      { to: '/map', text: texts.clusterMap.title },
       { to: '/storage', text: texts.storage.title },
       { to: '/metrics', text: nav.metrics },
       { to: '/firewall', text: texts.firewall.title },

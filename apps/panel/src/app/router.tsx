@@ -32,6 +32,10 @@ const clustering = [
     lazyPage(() => import('../pages/nodes/nodes.js'), 'NodesPage'),
   ),
   page(
+    '/map',
+    lazyPage(() => import('../pages/monitoring/map/map.js'), 'MapPage'),
+  ),
+  page(
     '/rolling',
     lazyPage(() => import('../pages/redundancy/rolling-runs/rolling.js'), 'RollingPage'),
   ),

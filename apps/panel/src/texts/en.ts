@@ -5,6 +5,7 @@ import { advice } from './en/advice.js';
 import { availability } from './en/availability.js';
 import { changes } from './en/changes.js';
 import { checklist } from './en/checklist.js';
+import { clusterMap } from './en/cluster-map.js';
 import { clustering } from './en/clustering.js';
 import { clusterPages } from './en/cluster-pages.js';
 import { cron } from './en/cron.js';
@@ -64,6 +65,7 @@ export const en = {
   ...changes,
   ...checklist,
   ...clustering,
+  clusterMap,
   ...clusterPages,
   ...backups,
   ...firewall,

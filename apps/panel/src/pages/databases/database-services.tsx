@@ -10,7 +10,7 @@ import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { space } from '../../ui/space.js';
-import { StateLabel } from '../../ui/state-label.js';
+import { SpareLabel, WorksLabel } from '../../ui/availability.js';
 import type { Column } from '../../ui/table/columns.js';
 
 type Service = Schemas['DatabaseServiceView'];
@@ -28,10 +28,10 @@ const COLUMNS: readonly Column<Service>[] = [
   {
     heading: t.state,
     isProse: true,
-    cell: ({ status: { state, reason } }) => (
+    cell: ({ status: { availability, reason } }) => (
       <div>
-        {state === 'starting' ? <StateLabel state="applying" text={t.starting} /> : <StateLabel state={state} />}
-        <div className="soft">{reason}</div>
+        <WorksLabel state={availability.state} /> <SpareLabel availability={availability} />
+        <div className="soft">{reason || availability.reason || availability.spareReason}</div>
       </div>
     ),
   },

@@ -9,6 +9,7 @@ import { AreaAlarms } from '../../ui/area-alarms.js';
 import { MissingPackages } from '../../ui/missing-packages.js';
 import { Page } from '../../ui/page.js';
 import { ZONE_COLUMNS } from './dns-zones-card.js';
+import { AvailabilityLabels } from '../../ui/availability.js';
 
 const { clusterPages: t, dns } = texts;
 
@@ -29,7 +30,12 @@ export const NameServersPage = (): ReactElement => (
       kind={kindOf('dns-service')}
       title={dns.service}
       none={dns.noService}
-      describe={({ spec }) => dns.serviceSummary(spec.nameServers, spec.addresses)}
+      describe={({ spec, status }) => (
+        <>
+          <AvailabilityLabels availability={status.availability} />{' '}
+          {dns.serviceSummary(spec.nameServers, spec.addresses)}
+        </>
+      )}
     />
   </Page>
 );

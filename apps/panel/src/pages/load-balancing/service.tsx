@@ -30,8 +30,8 @@ import { useUrlChoice } from '../../ui/url-parameter.js';
 import { ObjectPage } from '../../ui/object-page.js';
 import { Nothing } from '../../ui/page.js';
 import { ProblemCard } from '../../ui/problem-card.js';
-import { shownReason, shownState } from '../../ui/shown-state.js';
-import { StateLabel } from '../../ui/state-label.js';
+import { shownReason } from '../../ui/shown-state.js';
+import { SpareLabel, WorksLabel } from '../../ui/availability.js';
 
 const t = texts.service;
 /** The tabs that can appear in the URL. The default tab, "servers", is shown when the URL names none. */
@@ -162,7 +162,8 @@ function Body({ service, open }: { service: Service; open: (dialog: Dialog) => v
   return (
     <div className="stack">
       <p>
-        <StateLabel state={shownState(status)} fresh={status.fresh} /> {shownReason(status)}
+        <WorksLabel state={status.availability.state} /> <SpareLabel availability={status.availability} />{' '}
+        {status.availability.reason || shownReason(status)}
       </p>
       {error !== null && <ProblemCard error={error} />}
       <RunningDrains concerns={({ servers }) => servers.some(({ virtualServiceId }) => virtualServiceId === id)} />

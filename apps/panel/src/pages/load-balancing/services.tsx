@@ -10,11 +10,11 @@ import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { useUrlChoice } from '../../ui/url-parameter.js';
 import { Loaded, Nothing, Page } from '../../ui/page.js';
-import { shownReason, shownState } from '../../ui/shown-state.js';
 import { ColumnTable } from '../../ui/table/column-table.js';
 import type { Column } from '../../ui/table/columns.js';
-import { healthColumn } from '../../ui/table/common-columns.js';
+import { spareColumn, worksColumn } from '../../ui/table/availability-columns.js';
 import { BalancingNotice, BalancingSwitch } from './director-settings/balancing-switch.js';
+import { WorksLabel } from '../../ui/availability.js';
 
 const t = texts.services;
 
@@ -29,7 +29,16 @@ const COLUMNS: readonly Column<Service>[] = [
     ),
   },
   { heading: t.key, value: ({ key }) => key },
-  healthColumn(({ status }) => ({ state: shownState(status), fresh: status.fresh, reason: shownReason(status) })),
+  {
+    ...worksColumn(),
+    cell: ({ status: { availability, state, reason } }) => (
+      <span title={reason}>
+        <WorksLabel state={availability.state} />{' '}
+        <span className="soft">{availability.reason || (state !== 'up' && reason)}</span>
+      </span>
+    ),
+  },
+  spareColumn(),
   { heading: t.scheduler, value: ({ spec }) => spec.scheduler },
   {
     heading: texts.persistence.label,

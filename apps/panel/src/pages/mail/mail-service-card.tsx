@@ -4,7 +4,7 @@ import type { Schemas } from '#libs/api-client/browser';
 import { kindOf } from '#libs/kinds';
 import { SingleObjectCard } from '../../kinds/single-object-card.js';
 import { texts } from '../../texts/index.js';
-import { StateLabel } from '../../ui/state-label.js';
+import { SpareLabel, WorksLabel } from '../../ui/availability.js';
 import { LoginBlocks } from './login-blocks.js';
 import { MailDelivery } from './mail-delivery.js';
 
@@ -19,8 +19,8 @@ export function MailServiceCard(): ReactElement {
       none={t.noService}
       describe={({ spec, status }) => (
         <>
-          <StateLabel state={status.state} /> {t.summary(spec.hostName, status.publicAddress, status.holder)}{' '}
-          {status.reason}
+          <WorksLabel state={status.availability.state} /> <SpareLabel availability={status.availability} />{' '}
+          {t.summary(spec.hostName, status.publicAddress, status.holder)} {status.reason}
         </>
       )}
       more={({ id, status: { certificate, records } }) => (

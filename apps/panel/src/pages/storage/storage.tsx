@@ -13,34 +13,23 @@ import { AreaAlarms } from '../../ui/area-alarms.js';
 import { Fact } from '../../ui/fact.js';
 import { hasItems, Loaded, Nothing, Page } from '../../ui/page.js';
 import { RowMenu, type RowAction } from '../../ui/row-menu.js';
-import { WORST_FIRST, type ShownState } from '../../ui/shown-state.js';
+import { WORST_FIRST } from '../../ui/shown-state.js';
 import { space } from '../../ui/space.js';
-import { StateLabel } from '../../ui/state-label.js';
+import { AVAILABILITY_LOOKS, SpareLabel, WorksLabel } from '../../ui/availability.js';
 import { Ago } from '../../ui/time.js';
 import { Usage } from '../../ui/usage.js';
 import { StoreChangeDialog, type AskedStore } from './change-dialog.js';
 import { StoreDialog } from './store-dialog.js';
+import { StateIcon } from '../../ui/state-label.js';
 
 type Store = Schemas['StoreView'];
 const t = texts.storage;
-const SHOWN: Readonly<Record<Schemas['StoreState'], ShownState>> = {
-  ready: 'up',
-  preparing: 'applying',
-  failed: 'down',
+const MOUNT_LOOKS: Partial<Record<Schemas['StoreMountView']['state'], 'applying' | 'unknown'>> = {
+  waiting: 'applying',
   unknown: 'unknown',
 };
 
-/** Returns the state to show for a store. It is degraded if some nodes cannot mount it, and down if none can. */
-function shownStore({ state, mounts, replica, quotas }: Schemas['StoreStatusView']): ShownState {
-  const missing = mounts.filter((mount) => ['hung', 'stale', 'failed'].includes(mount.state));
-  const isMissed = missing.length > 0;
-  if (isMissed && state !== 'preparing' && missing.length === mounts.length) return 'down';
-  return state === 'ready' && (isMissed || replica?.state === 'degraded' || quotas?.state === 'failed')
-    ? 'degraded'
-    : SHOWN[state];
-}
-
-const rank = ({ status }: Store): number => WORST_FIRST.indexOf(shownStore(status));
+const rank = ({ status }: Store): number => WORST_FIRST.indexOf(AVAILABILITY_LOOKS[status.availability.state]);
 const byTrouble = (one: Store, other: Store): number => rank(one) - rank(other);
 
 function StoreServer({ spec, status }: Pick<Store, 'spec' | 'status'>): ReactElement {
@@ -64,7 +53,8 @@ function Mounts({ mounts }: { mounts: readonly Schemas['StoreMountView'][] }): R
     <ul>
       {without.map(({ nodeId, name, state, reason }) => (
         <li key={nodeId}>
-          <strong>{name}</strong> {t.mountStates[state]}: {reason}
+          <StateIcon state={MOUNT_LOOKS[state] ?? 'down'} label={t.mountStates[state]} /> <strong>{name}</strong>{' '}
+          {t.mountStates[state]}: {reason}
         </li>
       ))}
     </ul>
@@ -130,7 +120,7 @@ function StoreCard({ store, setAsked }: { store: Store; setAsked: (asked: AskedS
     <Card isCompact>
       <CardHeader actions={{ actions: <RowMenu name={name} items={items} />, hasNoOffset: true }}>
         <CardTitle component="h2">
-          {name} <StateLabel state={shownStore(status)} />{' '}
+          {name} <WorksLabel state={status.availability.state} /> <SpareLabel availability={status.availability} />{' '}
           {spec.isDefault && (
             <Label isCompact variant="outline" icon={<StarIcon />}>
               {t.isDefault}
@@ -139,7 +129,7 @@ function StoreCard({ store, setAsked }: { store: Store; setAsked: (asked: AskedS
         </CardTitle>
       </CardHeader>
       <CardBody>
-        <p className="soft above">{status.reason}</p>
+        <p className="soft above">{status.availability.reason || status.reason}</p>
         {totalBytes !== null && (
           <Usage
             label={`${t.space}: ${name}`}

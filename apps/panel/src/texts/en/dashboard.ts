@@ -1,7 +1,54 @@
+import { counted } from '../counted.js';
+
 /** English texts for the dashboard and the first-run guide. */
 export const dashboard = {
   dashboard: {
-    services: 'Services up',
+    lastKnown: (headline: string) => `Last known: ${headline}`,
+    nouns: { site: 'site', service: 'service' },
+    sparesLost: (count: number, noun: string) =>
+      `${counted(count, noun)} ${count === 1 ? 'has lost its' : 'have lost their'} spare.`,
+    sparesUnknown: (count: number, noun: string) =>
+      `It is not known whether ${counted(count, noun)} would survive a failure.`,
+    sparesReady: (count: number, all: number, noun: string) =>
+      count === 0 || count === all
+        ? `${count === 0 ? 'No' : 'Every'} ${noun} has a spare for all of its parts.`
+        : `${count} of ${all} ${noun}s would survive the failure of any node.`,
+    withSpare: (count: number) => `${count} with a spare`,
+    toMap: 'Show the map',
+    sites: 'Working sites',
+    databases: 'Database services',
+    resources: {
+      store: 'Store',
+      'database-service': 'Database service',
+      'mail-service': 'Mail',
+      'dns-service': 'DNS',
+      sms: 'SMS',
+    },
+    onNodes: (count: number) => counted(count, 'node'),
+    off: (count: number) => `${count} more turned off`,
+    inState: (count: number, state: string) => `${count} ${state.toLowerCase()}`,
+    certificates: {
+      title: 'Certificates',
+      valid: 'Valid',
+      expired: (count: number) => `${count} expired`,
+      expiring: (count: number) => `${count} expiring`,
+      missing: (count: number) => `${count} not issued`,
+    },
+    siteBackups: {
+      title: 'Site backups',
+      recent: 'Recent',
+      overdue: (count: number) => `${count} overdue`,
+      damaged: (count: number) => `${count} failed a test`,
+      last: 'Newest:',
+      none: 'No site has a backup yet.',
+    },
+    disk: {
+      title: 'Disk space',
+      used: (percent: number) => `${percent}% used`,
+      almostFull: 'Almost full',
+      free: (space: string, store: string) => `${space} free on ${store}`,
+    },
+    services: 'Working services',
     nodes: 'Nodes up',
     directors: 'Directors',
     alarms: 'Open alarms',
@@ -24,15 +71,13 @@ export const dashboard = {
     noSpare: 'No spare is left.',
     maintenance: (count: number) => (count === 0 ? '' : `${count} in maintenance`),
     quietAlarms: 'No alarms.',
-    backup: 'Last backup',
+    backup: 'Manager backup',
     noBackup: 'None',
     noBackupWhy: 'The manager has no scheduled backups.',
     neverCopied: 'Not copied to another location.',
     copied: (to: string) => `Copied to ${to}.`,
     grid: 'Virtual services',
     gridAbout: 'The last hour, one bar per minute.',
-    gridEmpty: 'No virtual services yet',
-    gridEmptyWhy: 'A virtual service puts one address in front of several real servers.',
     beats: (name: string, up: number, all: number) => `${name}: up in ${up} of the last ${all} minutes`,
     beat: (from: string, to: string, state: string) => `${from} to ${to}: ${state}`,
     attention: 'Needs attention',

@@ -12,7 +12,6 @@ export const databases = {
     removeWhy: 'MariaDB is stopped, and its files stay on the nodes. The service must not have any databases.',
     name: 'Name',
     state: 'State',
-    starting: 'Starting',
     servers: 'Servers',
     size: 'Size',
     free: (space: string) => `${space} free`,

@@ -56,7 +56,7 @@ function Others({ title, all }: { title: string; all: readonly Affected[] }): Re
   );
 }
 
-/** The list at the top of the dashboard: the problems that need attention, most serious first. */
+/** Lists the problems that need attention, most serious first. */
 export function AttentionList(): ReactElement {
   const services = useQuery(servicesQuery);
   const nodes = useQuery(nodesQuery);

@@ -9,9 +9,9 @@ import { useLive } from '../../../api/live.js';
 import { texts } from '../../../texts/index.js';
 import { clock } from '../../../texts/times.js';
 import { Folded } from '../../../ui/folded.js';
-import { Loaded, Nothing } from '../../../ui/page.js';
+import { Loaded } from '../../../ui/page.js';
 import { shownState, troubleOf } from '../../../ui/shown-state.js';
-import { StateLabel } from '../../../ui/state-label.js';
+import { SpareLabel, WorksLabel } from '../../../ui/availability.js';
 import { inOrder } from '../../../ui/sorting.js';
 import { useNow } from '../../../ui/time.js';
 import { beatsOf, runsOf, type StateChange } from './beats.js';
@@ -108,7 +108,10 @@ function ServiceTile({ service }: { service: Service }): ReactElement {
         <Link to="/services/$id" params={{ id: service.id }}>
           <strong>{name}</strong>
         </Link>{' '}
-        <StateLabel state={shownState(status)} fresh={status.fresh} />
+        <span className="tile-labels">
+          <WorksLabel state={status.availability.state} />
+          <SpareLabel availability={status.availability} />
+        </span>
       </div>
       <Beats service={service} />
       <div className="soft">
@@ -153,11 +156,7 @@ export function ServiceGrid(): ReactElement {
         {t.grid} <span className="soft grid-about">{t.gridAbout}</span>
       </CardTitle>
       <CardBody>
-        <Loaded query={services}>
-          {({ items }) =>
-            items.length === 0 ? <Nothing title={t.gridEmpty}>{t.gridEmptyWhy}</Nothing> : <Tiles services={items} />
-          }
-        </Loaded>
+        <Loaded query={services}>{({ items }) => <Tiles services={items} />}</Loaded>
       </CardBody>
     </Card>
   );
