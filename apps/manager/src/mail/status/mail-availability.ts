@@ -41,7 +41,7 @@ function judgeService(
   }
   if (isNew(service, now) && nodes.length > 0 && nodes.every(canStart) && !hasMoved(nodes, service.id))
     return { state: 'starting', reason };
-  if (isFailingOver(nodes, service.id)) return { state: 'waiting', reason };
+  if (nodes.some(canStart) && isFailingOver(nodes, service.id)) return { state: 'waiting', reason };
   return { state: state === 'unknown' ? state : 'down', reason };
 }
 
