@@ -33,7 +33,7 @@ interface Status {
 }
 
 const [DONE, OPEN] = [{ state: 'done' }, { state: 'open' }] as const;
-const WORKING = ['up', 'degraded', 'ready'];
+const WORKING = ['up', 'degraded', 'ready', 'working'];
 const FAILED = ['down', 'failed', 'failing'];
 
 const judgeUnfinished = (status: Status | undefined): Verdict =>
@@ -91,7 +91,7 @@ export function judgeSteps(facts: HostingFacts, nowMs: number): Step[] {
     { id: 'database', isOptional: true, ...judgeAny(facts.databaseServices) },
     // An uploaded certificate needs no CA.
     { id: 'authority', ...optionalIf(isSecured && authorities.length === 0), ...judgeAny(authorities) },
-    { id: 'site', ...judgeAny(sites) },
+    { id: 'site', ...judgeAny(sites.map(({ status }) => ({ status: status.availability }))) },
     { id: 'packages', ...judgePackages(facts) },
     { id: 'https', ...(isSecured ? DONE : https) },
     { id: 'backups', ...backups },
