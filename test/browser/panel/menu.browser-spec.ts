@@ -161,7 +161,7 @@ describe('the search', () => {
   it('opens the form for a new site, and then the site', async () => {
     await search('new site');
     await takePicture(page, 'search');
-    await page.getByRole('option', { name: 'Add a site' }).click();
+    await page.getByRole('option', { name: 'Add a site', selected: true }).click();
     await page.getByRole('textbox', { name: 'Domains' }).fill('found.example');
     await page.getByRole('button', { name: 'More settings' }).click();
     await page.getByLabel('Virtual IP').selectOption('192.0.2.81');
@@ -173,10 +173,10 @@ describe('the search', () => {
 describe('the pages for all sites', () => {
   it.each([
     ['databases', 'Set up the database service'],
-    ['dns/name-servers', 'Add DNS service'],
+    ['dns/name-servers', 'needs a node with the role DNS'],
     ['backups/sites', 'shop.example'],
     ['backups/manager', 'Last copy'],
-    ['backups/schedule', 'Nothing is backed up'],
+    ['backups/schedule', 'has no backup destination'],
     ['alarms/notifications', 'Nobody is notified'],
   ])('%s says "%s", and fits every window', async (path, text) => {
     await page.goto(`/panel/${path}`);

@@ -53,11 +53,7 @@ it(
     await page.getByRole('heading', { name: 'Still to do' }).waitFor(PATIENT);
     const tasks = page.getByRole('region', { name: 'Still to do' });
     await tasks.getByRole('link', { name: 'Logins of acme' }).waitFor();
-    for (const tab of ['Domains', 'Mail', 'Cron'])
-      await tasks
-        .getByRole('link', { name: `› ${tab}` })
-        .first()
-        .waitFor();
+    await tasks.getByRole('link', { name: 'acme-shop.example › Cron' }).waitFor();
     expect(await page.getByRole('main').innerText()).not.toContain('directorate ');
     await expectFit(page, 'account-import-done');
     await tasks.getByRole('button', { name: 'Compare acme.example' }).click();

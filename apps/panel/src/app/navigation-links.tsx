@@ -20,13 +20,6 @@ function showCurrent(): void {
   if (top > window.innerHeight * 0.9) bar?.scrollBy(0, top - window.innerHeight / 2);
 }
 
-/** Returns no entries until the cluster's uses are known, because entries that move could miss a click. */
-function useSettledMenu(): ReturnType<typeof useMenu> {
-  const uses = useUses();
-  const menu = useMenu(uses);
-  return useGathering(!uses.isKnown) ? [] : menu;
-}
-
 interface LinksProps {
   readonly isOpen: boolean;
   /** Closes the navigation on a phone, where it covers the selected page. Null on wider screens. */
@@ -40,7 +33,10 @@ interface LinksProps {
 const Links = memo(function Links({ isOpen, onChosen }: LinksProps): ReactElement {
   const path = usePath();
   const router = useRouter();
-  const menu = useSettledMenu();
+  const uses = useUses();
+  const entries = useMenu(uses);
+  // Wait until the cluster's uses are known, because entries that move could miss a click.
+  const menu = useGathering(!uses.isKnown) ? [] : entries;
   useEffect(showCurrent, [path, menu.length]);
   const openView = (event: MouseEvent, { to }: View): void => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
@@ -88,7 +84,10 @@ export function MainNavigation(): ReactElement {
 /** Shows the pages of the current menu entry as tabs. The page of a single object has breadcrumbs instead. */
 export function Views(): ReactElement | null {
   const path = usePath();
-  const entry = useSettledMenu().find(({ tabs }) => tabs.length > 1 && tabs.some(({ to }) => to === path));
+  const uses = useUses();
+  // Tabs that every cluster has are shown at once, so that they do not shift the page.
+  const menu = useMenu(uses.isKnown ? uses : { hosting: false, sms: false });
+  const entry = menu.find(({ tabs }) => tabs.length > 1 && tabs.some(({ to }) => to === path));
   if (entry === undefined) return null;
   return (
     <nav className="views" aria-label={entry.text}>

@@ -175,7 +175,12 @@ const SECTIONS: readonly Section[] = [
   },
 ];
 
-const CUSTOMER_PAGES: readonly PagePath[] = ['/sites', '/tokens', '/sessions', '/account'];
+const CUSTOMER_VIEWS: readonly View[] = [
+  { to: '/sites', text: texts.sites.title },
+  { to: '/tokens', text: nav.tokens },
+  { to: '/sessions', text: nav.sessions },
+];
+const CUSTOMER_PAGES: readonly PagePath[] = [...CUSTOMER_VIEWS.map(({ to }) => to), '/account'];
 
 export const isCustomerPage = (path: string): boolean =>
   CUSTOMER_PAGES.some((page) => `${path}/`.startsWith(`${page}/`));
@@ -189,12 +194,7 @@ export const isAt = (path: string, { to }: View): boolean => path === to || path
 /** Returns all sections, without the pages that the user may not see. A section without its first page is renamed. */
 export function useSections(): Section[] {
   const { scopes } = useSession();
-  if (useIsCustomer())
-    return [
-      { to: '/sites', text: texts.sites.title } as const,
-      { to: '/tokens', text: nav.tokens } as const,
-      { to: '/sessions', text: nav.sessions } as const,
-    ].map((view) => ({ text: view.text, views: [view] }));
+  if (useIsCustomer()) return CUSTOMER_VIEWS.map((view) => ({ text: view.text, views: [view] }));
   return SECTIONS.map((section) => {
     const views = section.views.filter(({ scope }) => scope === undefined || scopes.includes(scope));
     return { ...section, views, text: views[0] === section.views[0] ? section.text : (views[0]?.text ?? '') };

@@ -1,5 +1,6 @@
 import { Label, Modal, ModalBody, ModalHeader, TextInput } from '@patternfly/react-core';
 import { useEffect, useState, type KeyboardEvent, type ReactElement } from 'react';
+import { withPanelVerb } from '../../texts/en/search-words.js';
 import { texts } from '../../texts/index.js';
 import { usePaletteEntries, type Asked, type PaletteEntry } from './entries.js';
 import { rank } from './rank.js';
@@ -19,7 +20,7 @@ interface PaletteProps {
 export function Palette({ onClose, onAsk }: PaletteProps): ReactElement {
   const [typed, setTyped] = useState('');
   const [active, setActive] = useState(0);
-  const found = rank(usePaletteEntries(typed, onAsk), typed, SHOWN);
+  const found = rank(usePaletteEntries(typed, onAsk), withPanelVerb(typed), SHOWN);
   const present = Math.min(active, found.length - 1);
   useEffect(() => {
     // The braces matter: in Chrome `scrollIntoView` returns a promise, which React would call as the cleanup function.

@@ -7,6 +7,7 @@ import { WithService } from '../../kinds/with-service.js';
 import { texts } from '../../texts/index.js';
 import { AreaAlarms } from '../../ui/area-alarms.js';
 import { MissingPackages } from '../../ui/missing-packages.js';
+import { MissingRoles } from '../../ui/missing-roles.js';
 import { Page } from '../../ui/page.js';
 import { ZONE_COLUMNS } from './dns-zones-card.js';
 import { AvailabilityLabels } from '../../ui/availability.js';
@@ -24,6 +25,7 @@ export const DnsZonesPage = (): ReactElement => (
 
 export const NameServersPage = (): ReactElement => (
   <Page {...t.nameServers}>
+    <MissingRoles roles={['dns']} problem={t.needsRoles.dns} />
     <MissingPackages />
     <AreaAlarms of={['/dns/name-servers']} />
     <SingleObjectCard<Schemas['DnsServiceView']>

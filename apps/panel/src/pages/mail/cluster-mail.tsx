@@ -8,6 +8,7 @@ import { WithService } from '../../kinds/with-service.js';
 import { texts } from '../../texts/index.js';
 import { AreaAlarms } from '../../ui/area-alarms.js';
 import { MissingPackages } from '../../ui/missing-packages.js';
+import { MissingRoles } from '../../ui/missing-roles.js';
 import { Nothing, Page } from '../../ui/page.js';
 import type { Column } from '../../ui/table/columns.js';
 import { STATE_COLUMN } from '../../ui/table/state-column.js';
@@ -60,6 +61,7 @@ export const MailTracePage = (): ReactElement => (
 
 export const MailServicePage = (): ReactElement => (
   <Page {...t.mailService}>
+    <MissingRoles roles={['mail', 'app-server']} problem={t.needsRoles.mail} />
     <MissingPackages />
     <AreaAlarms of={['/mail/service']} />
     <MailServiceCard />

@@ -5,6 +5,7 @@ import { answerOf, api } from '../../api/client.js';
 import { siteQuery } from '../../api/hosting.js';
 import { texts } from '../../texts/index.js';
 import { Fact } from '../../ui/fact.js';
+import { buildSiteUrl } from './site-facts.js';
 
 const t = texts.newSiteAddresses;
 
@@ -22,12 +23,10 @@ export function NewSiteAddresses({
     queryFn: () => answerOf(api.GET('/api/v1/upload-accounts', { params: { query: { site: siteId, limit: 1 } } })),
   }).data?.items[0]?.status;
   if (site === undefined) return null;
-  const { certificate, publicAddresses } = site.status;
-  const domain = site.spec.domains.find((one) => !one.startsWith('*.'));
-  const adminUrl = `${certificate === null ? 'http' : 'https'}://${domain}/wp-admin/`;
+  const adminUrl = `${buildSiteUrl(site)}wp-admin/`;
   return (
     <DescriptionList isCompact isHorizontal isFluid className="wrap">
-      {hasWordpress && domain !== undefined && (
+      {hasWordpress && (
         <Fact term={t.wordpress}>
           <a href={adminUrl} target="_blank" rel="noreferrer">
             {adminUrl}
@@ -40,7 +39,7 @@ export function NewSiteAddresses({
           <Fact term={texts.uploads.port}>{upload.port}</Fact>
         </>
       )}
-      <Fact term={t.dns}>{t.point(site.title, publicAddresses)}</Fact>
+      <Fact term={t.dns}>{t.point(site.title, site.status.publicAddresses)}</Fact>
     </DescriptionList>
   );
 }

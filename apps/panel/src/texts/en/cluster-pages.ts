@@ -6,6 +6,11 @@ export const clusterPages = {
     empty: (what: string) => `No ${what} yet`,
     setUp: (service: string) => `Set up the ${service}`,
     addOnSite: (tab: string) => `Add one on the ${tab} tab of a site.`,
+    needsRoles: {
+      mail: 'The mail service needs an app server that also has the role mail.',
+      dns: 'The DNS service needs a node with the role DNS.',
+    },
+    toRoles: 'Edit the roles of a node',
     chooseSite: 'Choose a site',
     databases: {
       title: 'Databases',
@@ -39,8 +44,8 @@ export const clusterPages = {
     size: 'Size',
     copy: 'Last copy',
     schedule: { title: 'Schedule', about: 'When backups begin, and how long they are kept.' },
-    noDestination: 'Nothing is backed up, because there is no backup destination.',
-    notCovered: (subjects: string) => `Not backed up: ${subjects}.`,
+    noDestination: 'The cluster has no backup destination.',
+    notCovered: (subjects: string) => `Not backed up to a destination: ${subjects}.`,
     toDestination: 'Open the backup destination',
   },
 } as const;

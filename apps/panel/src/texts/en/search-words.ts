@@ -81,7 +81,10 @@ export const SITE_TAB_WORDS = {
     detail: 'Mailboxes, forwarders and webmail',
     words: 'email e-mail accounts roundcube aliases catch-all autoresponder vacation out of office imap dkim spf',
   },
-  domains: { detail: 'DNS records and HTTPS', words: 'ssl tls certificates zones subdomains aliases redirects' },
+  domains: {
+    detail: 'DNS records and HTTPS',
+    words: 'ssl tls certificates zones subdomains aliases redirects password protected directories error pages',
+  },
   php: { detail: 'Version, limits and page cache', words: 'php.ini memory opcache purge .htaccess apache' },
   cron: { detail: 'Scheduled jobs', words: 'cronjobs crontab tasks' },
   backups: { detail: 'Restore files and databases', words: 'snapshots back up now' },
@@ -91,3 +94,6 @@ export const SITE_TAB_WORDS = {
 
 /** People type a task with its verb, as in "create mailbox". These verbs fit any page. */
 export const TASK_VERBS = 'add new create edit change delete remove enable disable set up configure open show the an';
+
+/** The panel's actions begin with "Add", so "new site" is searched as "add site". */
+export const withPanelVerb = (typed: string): string => typed.replace(/^(?:new|create|make) (?=\S)/i, 'add ');
