@@ -134,7 +134,7 @@ async function requireService(tx: EntityManager): Promise<DnsServiceSpec> {
   const service = await readDnsService(tx);
   if (service !== undefined) return service.spec;
   throw new DomainError('conflict', 'The cluster has no DNS service.', {
-    hint: 'An operator can add one on the Sites page, or with "directorate dns services add".',
+    hint: 'An operator can add one under DNS → Name servers, or with "directorate dns services add".',
   });
 }
 

@@ -11,7 +11,7 @@ describe(inPanelWords.name, () => {
   it.each([
     [
       'Add it with POST /api/v1/addresses first, or send "createAddress": true.',
-      'Add it under Clustering › Addresses first, or let it be added with the service.',
+      'Add it under Load balancing › Addresses first, or let it be added with the service.',
     ],
     ['Send the request again with confirm=node-4 if you want that.', 'Type node-4 if you want that.'],
     [

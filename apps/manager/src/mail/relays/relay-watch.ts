@@ -42,7 +42,7 @@ export class MailRelayWatch extends BackgroundLoop {
       severity: 'warning',
       subject: { type: service === undefined ? 'mail-relay' : 'mail-service', id: relay.id, name: relay.name },
       message: `Sites cannot send mail on ${namesIn(failing)}: ${problem}`,
-      hint: 'Check the mail relay or mail service on the Sites page, and that the app servers can reach it.',
+      hint: 'Check the mail relay or mail service under Mail → Service and relay, and that the app servers can reach it.',
     };
   }
 }

@@ -57,7 +57,7 @@ export class MailConditions {
 
 export const noMailService = (): DomainError =>
   new DomainError('conflict', 'The cluster has no mail service.', {
-    hint: 'An operator can add one on the Sites page, or with "directorate mail services add".',
+    hint: 'An operator can add one under Mail → Service and relay, or with "directorate mail services add".',
   });
 
 export function judgeMailService(

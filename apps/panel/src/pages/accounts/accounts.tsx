@@ -36,7 +36,7 @@ const COLUMNS: readonly Column<Account>[] = [
   })),
 ];
 
-/** The Hosting → Accounts page. */
+/** The Sites → Accounts page. */
 export function AccountsPage(): ReactElement {
   return (
     <KindPage<Account>

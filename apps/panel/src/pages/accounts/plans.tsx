@@ -21,7 +21,7 @@ const COLUMNS: readonly Column<Plan>[] = [
   })),
 ];
 
-/** The Hosting → Plans page. */
+/** The Sites → Plans page. */
 export function PlansPage(): ReactElement {
   return (
     <KindPage<Plan>

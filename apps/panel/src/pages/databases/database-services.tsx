@@ -125,7 +125,7 @@ export function ServiceForm({ present, onClose }: { present: Service | null; onC
   );
 }
 
-/** The Hosting → Databases page. */
+/** The Databases → Servers page. */
 export function DatabaseServicesPage(): ReactElement {
   return (
     <KindPage

@@ -147,7 +147,7 @@ export function AuthorityForm({ present, onClose }: { present: Authority | null;
   );
 }
 
-/** The Hosting → Certificate authorities page. */
+/** The Settings → HTTPS page. */
 export function CertificateAuthoritiesPage(): ReactElement {
   return (
     <KindPage<Authority>

@@ -30,7 +30,7 @@ const COLUMNS: readonly Column<ServiceDomain>[] = [
   },
 ];
 
-/** The Hosting → Service domains page. */
+/** The Settings → Service domains page. */
 export function ServiceDomainsPage(): ReactElement {
   return (
     <KindPage<ServiceDomain>

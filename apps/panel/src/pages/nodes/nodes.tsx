@@ -100,7 +100,7 @@ function NodeTable({ nodes }: { nodes: readonly Node[] }): ReactElement {
   );
 }
 
-/** The Clustering → Nodes page. */
+/** The Nodes page. */
 export function NodesPage(): ReactElement {
   const nodes = useQuery(nodesQuery);
   const navigate = useNavigate();

@@ -44,7 +44,7 @@ function NoSites({ hasStore, add }: { hasStore: boolean; add: ReactElement }): R
   );
 }
 
-/** The Hosting → Sites page. */
+/** The Sites page. */
 export function SitesPage(): ReactElement {
   const [which, setWhich] = useUrlChoice('which', ['deleted']);
   const isArchive = which !== null;

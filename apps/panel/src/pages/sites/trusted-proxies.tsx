@@ -26,7 +26,7 @@ const COLUMNS: readonly Column<TrustedProxy>[] = [
   { heading: t.source, isProse: true, value: ({ status }) => status.reason },
 ];
 
-/** The Hosting → Trusted proxies page. */
+/** The Sites → Trusted proxies page. */
 export function TrustedProxiesPage(): ReactElement {
   return (
     <KindPage<TrustedProxy>

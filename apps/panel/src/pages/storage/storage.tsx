@@ -170,7 +170,7 @@ function StoreCard({ store, setAsked }: { store: Store; setAsked: (asked: AskedS
   );
 }
 
-/** The Clustering → Storage page. */
+/** The Nodes → Storage page. */
 export function StoragePage(): ReactElement {
   const stores = useQuery(storesQuery);
   const [isAdding, setAdding] = useState(false);

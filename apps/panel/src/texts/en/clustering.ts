@@ -101,7 +101,7 @@ export const clustering = {
     removeSubmit: 'Delete',
     used: (services: string) => `This address is used by ${services}. Move or delete those services first.`,
     unused: 'No virtual service uses this address.',
-    reserved: 'Change the quorum IP under Administration › Setup.',
+    reserved: 'Change the quorum IP under Settings › Cluster.',
     save: 'Save',
   },
   topology: {

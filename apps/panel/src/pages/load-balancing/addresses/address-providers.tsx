@@ -44,7 +44,7 @@ const COLUMNS: readonly Column<Provider>[] = [
   },
 ];
 
-/** The Clustering → Address providers page. */
+/** The Load balancing → Address providers page. */
 export function AddressProvidersPage(): ReactElement {
   return (
     <KindPage<Provider>

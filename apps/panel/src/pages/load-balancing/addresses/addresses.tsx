@@ -148,7 +148,7 @@ function AddressButtons({ address, onAsk }: { address: Address; onAsk: (asked: A
   );
 }
 
-/** The Clustering → Addresses page. */
+/** The Load balancing → Addresses page. */
 export function AddressesPage(): ReactElement {
   const [asked, setAsked] = useState<Asked | null>(null);
   const addresses = useQuery(addressesQuery);

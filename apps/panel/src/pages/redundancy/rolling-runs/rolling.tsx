@@ -60,7 +60,7 @@ function RunProgress({ run, open }: { run: Run; open: (dialog: Dialog) => void }
   );
 }
 
-/** The Clustering → Reboots and upgrades page. */
+/** The Nodes → Reboots and upgrades page. */
 export function RollingPage(): ReactElement {
   const latest = useQuery(rollingRunQuery);
   const [dialog, setDialog] = useState<Dialog | null>(null);

@@ -34,7 +34,7 @@ const COLUMNS: readonly Column<Summary>[] = [
   agoColumn(t.changed, ({ updatedAt }) => updatedAt),
 ];
 
-/** The Hosting → Account imports page. */
+/** The Sites → Account imports page. */
 export function AccountImportsPage(): ReactElement {
   const [isAdding, setAdding] = useState(false);
   const imports = useQuery({
