@@ -105,6 +105,7 @@ import { MailHostKeys1799910000000 } from './1799910000000-mail-host-keys.js';
 import { OrderBudget1799930000000 } from './1799930000000-order-budget.js';
 import { SmsWarnings1799940000000 } from './1799940000000-sms-warnings.js';
 import { AccountImports1799950000000 } from './1799950000000-account-imports.js';
+import { PasswordResets1799970000000 } from './1799970000000-password-resets.js';
 import { SiteActivity1799980000000 } from './1799980000000-site-activity.js';
 
 /** Every change of the schema in order; a released one is never edited. */
@@ -216,5 +217,6 @@ export const MIGRATIONS = [
   OrderBudget1799930000000,
   SmsWarnings1799940000000,
   AccountImports1799950000000,
+  PasswordResets1799970000000,
   SiteActivity1799980000000,
 ];

@@ -5,7 +5,7 @@ import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { CatchBoundary, RouterProvider } from '@tanstack/react-router';
 import { ApiProblem } from '#libs/api-client/browser';
 import { sessionQuery } from './api/session.js';
-import { logInByLink } from './api/sign-in-link.js';
+import { extractResetSecret, logInByLink } from './api/sign-in-link.js';
 import { Gate } from './app/gate.js';
 import { renderPanel } from './app/react-root.js';
 import { router } from './app/router.js';
@@ -14,6 +14,7 @@ import { watchTheme } from './app/theme.js';
 import { Broken } from './ui/broken.js';
 
 watchTheme();
+const resetSecret = extractResetSecret();
 
 const queries = new QueryClient({
   defaultOptions: {
@@ -29,7 +30,7 @@ function mount(): void {
   renderPanel(
     <QueryClientProvider client={queries}>
       <CatchBoundary getResetKey={() => null} errorComponent={Broken}>
-        <Gate>
+        <Gate resetSecret={resetSecret}>
           <RouterProvider router={router} />
         </Gate>
       </CatchBoundary>

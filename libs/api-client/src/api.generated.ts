@@ -126,6 +126,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/users/me/email": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Changes your own e-mail address, to which a customer's password reset links go. */
+        post: operations["users.changeEmail"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/users/{id}": {
         parameters: {
             query?: never;
@@ -5881,6 +5898,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/password-resets": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Mails a customer a link that resets the password. */
+        post: operations["passwordResets.create"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/password-resets/completion": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Sets a new password with the secret of a link, and ends the user's sessions. */
+        post: operations["passwordResets.complete"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
 }
 export type webhooks = Record<string, never>;
 export interface components {
@@ -5943,6 +5994,7 @@ export interface components {
             role: components["schemas"]["UserRole"];
             account: string | null;
             displayName: string;
+            email: string;
             enabled: boolean;
         };
         /**
@@ -6147,12 +6199,25 @@ export interface components {
             newPassword: string;
             currentPassword: string;
         };
+        ChangeEmail: {
+            /**
+             * @description An empty text removes the address.
+             * @example owner@shop.example
+             */
+            email: string;
+            currentPassword: string;
+        };
         UserSpec: {
             /**
              * @default
              * @example Ada Lovelace
              */
             displayName?: string;
+            /**
+             * @description Where a customer's password reset links go. If empty, they go to the address of the account.
+             * @example owner@shop.example
+             */
+            email?: string;
             /**
              * @description Viewers can read. Operators can also change nodes, services, storage, sites and SMS. Admins can do everything.
              * @example operator
@@ -6183,6 +6248,11 @@ export interface components {
             spec: components["schemas"]["UserSpec"];
         };
         UserSpecPatch: {
+            /**
+             * @description Where a customer's password reset links go. If empty, they go to the address of the account.
+             * @example owner@shop.example
+             */
+            email?: string;
             role?: components["schemas"]["UserRole"];
             /**
              * @description The account that this user is a login of, or null. Such a user is a customer who manages the account's sites.
@@ -12479,7 +12549,7 @@ export interface components {
             /** @example ada */
             name: string;
             /**
-             * @description The user need not change it. A new login without a password can only use sign-in links.
+             * @description The user need not change it. A new login without a password needs a sign-in link or a password reset.
              * @example correct horse battery staple
              */
             password?: string;
@@ -16335,6 +16405,29 @@ export interface components {
         };
         NotificationTrialView: {
             items: components["schemas"]["NotifiedView"][];
+        };
+        RequestPasswordReset: {
+            /**
+             * @description The user name or the e-mail address of a customer.
+             * @example owner@shop.example
+             */
+            user: string;
+        };
+        PasswordResetView: {
+            /**
+             * @description The user who can now log in with the new password.
+             * @example shop-owner
+             */
+            userName: string;
+        };
+        ResetPassword: {
+            /**
+             * @description The part of the link after `#reset-password=`.
+             * @example Zx3…
+             */
+            secret: string;
+            /** @example correct horse battery staple */
+            newPassword: string;
         };
         Account: {
             /** @description The plan that limits the account. If empty, the account has no limits. */
@@ -20203,6 +20296,49 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["ChangePassword"];
+            };
+        };
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UserView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "users.changeEmail": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChangeEmail"];
             };
         };
         responses: {
@@ -53297,6 +53433,80 @@ export interface operations {
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "passwordResets.create": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RequestPasswordReset"];
+            };
+        };
+        responses: {
+            /** @description The response is the same whether or not the user exists. */
+            204: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "passwordResets.complete": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResetPassword"];
+            };
+        };
+        responses: {
+            /** @description The object. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PasswordResetView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];

@@ -403,6 +403,8 @@ describe('every POST', () => {
       'POST /database-sessions',
       'POST /join-requests',
       'POST /own-mailbox',
+      'POST /password-resets',
+      'POST /password-resets/completion',
       'POST /sessions',
       'POST /sessions/link',
       'POST /users/me/second-factor/removal',

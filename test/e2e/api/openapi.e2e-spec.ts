@@ -57,6 +57,8 @@ const resolve = (response: Response | undefined): Response | undefined =>
 const OPEN = [
   'sessions.create',
   'sessions.createByLink',
+  'passwordResets.create',
+  'passwordResets.complete',
   'ownMailbox.change',
   'webTools.redeemLink',
   'joinRequests.ask',

@@ -41,3 +41,6 @@ export class MailServer {
     return { answer: line === 'QUIT' ? '221 bye' : this.isClosed ? '451 later' : '250 good', text: null };
   }
 }
+
+/** Undoes the quoted-printable encoding that a mail with long lines of ASCII has. */
+export const decodeMail = (mail: string): string => mail.replaceAll('=\n', '').replaceAll('=3D', '=');

@@ -10,6 +10,9 @@ const LogInAgain = lazy(async () => ({ default: (await import('./log-in-again.js
 const NewPasswordPage = lazy(async () => ({
   default: (await import('../pages/access/login/new-password.js')).NewPasswordPage,
 }));
+const ResetPasswordPage = lazy(async () => ({
+  default: (await import('../pages/access/login/reset-password.js')).ResetPasswordPage,
+}));
 
 const waiting = (
   <Bullseye>
@@ -18,9 +21,16 @@ const waiting = (
 );
 
 /** Shows the panel only after the user has logged in and replaced any one-time password. */
-export function Gate({ children }: { children: ReactNode }): ReactElement {
+export function Gate({ children, resetSecret }: { children: ReactNode; resetSecret: string | null }): ReactElement {
   const { data: session, error, isPending, refetch } = useQuery(sessionQuery);
   useSessionWatch();
+  if (resetSecret !== null) {
+    return (
+      <Suspense fallback={waiting}>
+        <ResetPasswordPage secret={resetSecret} />
+      </Suspense>
+    );
+  }
   if (isPending) return waiting;
   // `session` keeps its last value when a poll fails, so a logged-in user stays on the page while the manager is down.
   if (session === undefined) {

@@ -29,11 +29,13 @@ const COLUMNS: readonly Column<Schemas['UserView']>[] = [
 interface AddOptions extends ChangeOptions {
   readonly role: Schemas['UserRole'];
   readonly displayName?: string;
+  readonly email?: string;
   readonly account?: string;
 }
 interface UpdateOptions extends ChangeOptions {
   readonly role?: Schemas['UserRole'];
   readonly displayName?: string;
+  readonly email?: string;
   readonly account?: string;
   readonly enable?: boolean;
   readonly disable?: boolean;
@@ -63,6 +65,7 @@ export function addUsers(program: Command, sessionOf: SessionOf, prompt: Prompt)
     .description('add a user; prompts for a password, which must be changed at the first login')
     .requiredOption('--role <role>', 'customer, viewer, operator or admin')
     .option('--display-name <text>', 'full name')
+    .option('--email <address>', "where a customer's password reset links go; '' for the account's address")
     .option('--account <name>', "make the customer a login of this account; '' for none")
     .action(async (name: string, options: AddOptions, command: Command) => {
       const session = sessionOf(command);
@@ -77,6 +80,7 @@ export function addUsers(program: Command, sessionOf: SessionOf, prompt: Prompt)
     .description("change a user's role, display name or password, or disable the user")
     .option('--role <role>', 'customer, viewer, operator or admin')
     .option('--display-name <text>', 'full name')
+    .option('--email <address>', "where a customer's password reset links go; '' for the account's address")
     .option('--account <name>', "make the customer a login of this account; '' for none")
     .option('--enable', 'allow the user to log in')
     .option('--disable', "block the user and all of the user's tokens")
@@ -107,10 +111,11 @@ export function addUsers(program: Command, sessionOf: SessionOf, prompt: Prompt)
   addGrants(noun, sessionOf);
 }
 
-function changesOf({ role, displayName, account, enable, disable }: UpdateOptions): Schemas['UserSpecPatch'] {
+function changesOf({ role, displayName, email, account, enable, disable }: UpdateOptions): Schemas['UserSpecPatch'] {
   return {
     ...(role === undefined ? {} : { role }),
     ...(displayName === undefined ? {} : { displayName }),
+    ...(email === undefined ? {} : { email }),
     ...(account === undefined ? {} : { account: account || null }),
     ...(enable === true ? { enabled: true } : {}),
     ...(disable === true ? { enabled: false } : {}),

@@ -9,7 +9,7 @@ import { accountsOf } from './find-account.js';
 export function addLogins(noun: Command, sessionOf: SessionOf, prompt: Prompt): void {
   asChange(noun.command('save-login <account> <login>'))
     .description('add a login to an account, or set its password; prompts for the password')
-    .option('--no-password', 'set no password, so that a new login can only use sign-in links')
+    .option('--no-password', 'set no password, so that a new login needs a sign-in link or a password reset')
     .action(async (account: string, name: string, options: ChangeOptions & { password: boolean }, command: Command) => {
       const session = sessionOf(command);
       const id = await accountsOf(session).findId(account);

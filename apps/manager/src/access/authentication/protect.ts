@@ -14,6 +14,8 @@ import { sessionCookieOf } from './session-cookie.js';
 const OPEN = [
   'POST /api/v1/sessions',
   'POST /api/v1/sessions/link',
+  'POST /api/v1/password-resets',
+  'POST /api/v1/password-resets/completion',
   'POST /api/v1/join-requests',
   'POST /api/v1/own-mailbox',
   'POST /api/v1/database-sessions',

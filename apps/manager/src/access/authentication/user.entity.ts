@@ -11,6 +11,10 @@ export class UserEntity extends TaggedEntity {
   @Column('text')
   displayName!: string;
 
+  /** Where a customer's password reset links go. If empty, they go to the address of the account. */
+  @Column('text', { default: '' })
+  email!: string;
+
   @Column('text')
   role!: UserRole;
 

@@ -13,8 +13,10 @@ export interface SignInLink {
   readonly expiresAt: Date;
 }
 
+export const createLinkSecret = (): string => randomBytes(32).toString('base64url');
+
 export async function createSignInLink(tx: EntityManager, login: UserEntity, now: Date): Promise<SignInLink> {
-  const link = { secret: randomBytes(32).toString('base64url'), expiresAt: new Date(now.getTime() + VALID_MS) };
+  const link = { secret: createLinkSecret(), expiresAt: new Date(now.getTime() + VALID_MS) };
   await tx.query('DELETE FROM sign_in_link WHERE expires_at <= $1', [now]);
   await tx.query('INSERT INTO sign_in_link (secret_hash, user_id, account_id, expires_at) VALUES ($1, $2, $3, $4)', [
     bearerHash(link.secret),

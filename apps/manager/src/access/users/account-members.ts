@@ -34,5 +34,6 @@ export async function assignAccount(tx: EntityManager, user: UserEntity, named?:
 export async function releaseLogin(tx: EntityManager, user: UserEntity, hasNewPassword: boolean): Promise<void> {
   if (!hasNewPassword)
     throw invalidInput([{ pointer: '/password', message: 'must be replaced when a user leaves an account' }]);
+  user.email = '';
   await tx.delete(ApiTokenEntity, { userId: user.id });
 }

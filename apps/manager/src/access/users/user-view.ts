@@ -11,7 +11,7 @@ export function toUserView(user: UserEntity, account: string | null): UserView {
     revision,
     createdAt,
     updatedAt,
-    spec: { displayName: user.displayName, role: user.role, enabled: user.isEnabled, account },
+    spec: { displayName: user.displayName, email: user.email, role: user.role, enabled: user.isEnabled, account },
     status: {
       lastLogInAt: user.lastLogInAt,
       lockedUntil: user.lockedUntil,
@@ -24,7 +24,7 @@ export function toUserView(user: UserEntity, account: string | null): UserView {
 
 /** The fields of a user that the audit log records. */
 export function auditedUser(user: UserEntity): object {
-  const { name, displayName, role, isEnabled, mustChangePassword, tags, origin, accountId } = user;
+  const { name, displayName, email, role, isEnabled, mustChangePassword, tags, origin, accountId } = user;
   const hasSecondFactor = user.totpConfirmedAt !== null;
-  return { name, displayName, role, isEnabled, mustChangePassword, hasSecondFactor, tags, origin, accountId };
+  return { name, displayName, email, role, isEnabled, mustChangePassword, hasSecondFactor, tags, origin, accountId };
 }

@@ -1,6 +1,7 @@
+import { applyDecorators } from '@nestjs/common';
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
-import { IsBoolean, IsDefined, IsIn, IsObject, ValidateNested } from 'class-validator';
+import { IsBoolean, IsDefined, IsIn, IsObject, Matches, ValidateNested } from 'class-validator';
 import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { TaggedObjectView } from '../../platform/http/bodies/object.dto.js';
 import { IsLine, IsName, IsTags, Name, Nullable, Optional } from '../../platform/http/bodies/text.js';
@@ -8,11 +9,24 @@ import { NewPassword } from '../authentication/password.js';
 import { USER_ORIGINS, type UserOrigin } from '../authentication/user-origin.js';
 import { USER_ROLES, type UserRole } from '../../platform/actor/scopes.js';
 
+/** Refuses the characters that would make a list of recipients out of the address. */
+const IsEmailOrEmpty = (): PropertyDecorator =>
+  applyDecorators(
+    IsLine(254),
+    Matches(/^([^\s@,;:<>()"]+@[^\s@,;:<>()"]+)?$/, { message: 'must be one e-mail address, or empty' }),
+  );
+
 export class UserSpec {
   @ApiPropertyOptional({ example: 'Ada Lovelace', default: '' })
   @Optional()
   @IsLine(100)
   displayName?: string;
+
+  /** Where a customer's password reset links go. If empty, they go to the address of the account. */
+  @ApiPropertyOptional({ example: 'owner@shop.example' })
+  @Optional()
+  @IsEmailOrEmpty()
+  email?: string;
 
   /** Viewers can read. Operators can also change nodes, services, storage, sites and SMS. Admins can do everything. */
   @ApiProperty({ enum: USER_ROLES, enumName: 'UserRole', example: 'operator' })
@@ -36,6 +50,12 @@ export class UserSpecPatch {
   @Optional()
   @IsLine(100)
   displayName?: string;
+
+  /** Where a customer's password reset links go. If empty, they go to the address of the account. */
+  @ApiPropertyOptional({ example: 'owner@shop.example' })
+  @Optional()
+  @IsEmailOrEmpty()
+  email?: string;
 
   @ApiPropertyOptional({ enum: USER_ROLES, enumName: 'UserRole' })
   @Optional()
@@ -96,6 +116,16 @@ export class ChangePassword {
   newPassword!: string;
 }
 
+export class ChangeEmail {
+  @IsLine(256)
+  currentPassword!: string;
+
+  /** An empty text removes the address. */
+  @ApiProperty({ example: 'owner@shop.example' })
+  @IsEmailOrEmpty()
+  email!: string;
+}
+
 export class UserStatus {
   lastLogInAt!: Date | null;
 
@@ -117,6 +147,8 @@ export class UserStatus {
 
 export class UserSpecView {
   displayName!: string;
+
+  email!: string;
 
   @ApiProperty({ enum: USER_ROLES, enumName: 'UserRole' })
   role!: UserRole;

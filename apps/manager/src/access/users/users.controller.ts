@@ -9,7 +9,7 @@ import { Changes, Creates, Lists, Refuses, Shows } from '../../platform/http/ope
 import type { Page } from '../../platform/http/lists/paginate.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { AnyScope, CurrentActor, RequireScope, WithOneTimePassword } from '../../platform/actor/auth.decorators.js';
-import { ChangePassword, CreateUser, PatchUser, UsersQuery, UserView } from './user.dto.js';
+import { ChangeEmail, ChangePassword, CreateUser, PatchUser, UsersQuery, UserView } from './user.dto.js';
 import { UsersService } from './users.service.js';
 
 @ApiTags('users')
@@ -46,6 +46,16 @@ export class UsersController {
   @Shows(UserView)
   async changePassword(@CurrentActor() actor: Actor, @Body() input: ChangePassword): Promise<UserView> {
     return this.users.view(await this.users.changePassword(actor, input));
+  }
+
+  /** Changes your own e-mail address, to which a customer's password reset links go. */
+  @Post('me/email')
+  @HttpCode(200)
+  @AnyScope()
+  @Creates()
+  @Shows(UserView)
+  async changeEmail(@CurrentActor() actor: Actor, @Body() input: ChangeEmail): Promise<UserView> {
+    return this.users.view(await this.users.changeEmail(actor, input));
   }
 
   /** Shows a user. */

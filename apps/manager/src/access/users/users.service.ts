@@ -17,7 +17,7 @@ import { UserEntity } from '../authentication/user.entity.js';
 import { assertManagedLocally } from '../authentication/user-origin.js';
 import { assignAccount, releaseLogin } from './account-members.js';
 import { newLocalUser } from '../authentication/new-user.js';
-import type { ChangePassword, CreateUser, PatchUser, UsersQuery, UserView } from './user.dto.js';
+import type { ChangeEmail, ChangePassword, CreateUser, PatchUser, UsersQuery, UserView } from './user.dto.js';
 import { auditedUser, toUserView } from './user-view.js';
 
 const RULES: ListRules<UserEntity> = {
@@ -69,6 +69,7 @@ export class UsersService {
         if (await tx.existsBy(UserEntity, { name: input.name })) throw nameTaken(input.name);
         const user = Object.assign(newLocalUser(input.name, input.spec.role, passwordHash, this.clock.now()), {
           displayName: input.spec.displayName ?? '',
+          email: input.spec.email ?? '',
           isEnabled: input.spec.enabled ?? true,
           mustChangePassword: true,
           tags: input.tags ?? [],
@@ -96,7 +97,8 @@ export class UsersService {
       work: async (tx) => {
         const user = await this.lock(tx, id, precondition);
         const before = auditedUser(user);
-        const { displayName, role, enabled } = input.spec ?? {};
+        const { displayName, role, enabled, email = user.email } = input.spec ?? {};
+        const hasNewEmail = email !== user.email;
         if (displayName !== undefined && displayName !== user.displayName)
           assertManagedLocally(user, 'name', '/spec/displayName');
         if (role !== undefined && role !== user.role) assertManagedLocally(user, 'role', '/spec/role');
@@ -106,6 +108,7 @@ export class UsersService {
         if (user.accountId !== null && input.spec?.account === null)
           await releaseLogin(tx, user, passwordHash !== null);
         await assignAccount(tx, user, input.spec?.account);
+        if (hasNewEmail) user.email = email;
         if (enabled !== undefined) user.isEnabled = enabled;
         if (enabled === true) Object.assign(user, { failedLogIns: 0, lockedUntil: null });
         if (input.tags !== undefined) user.tags = input.tags;
@@ -144,11 +147,7 @@ export class UsersService {
   async changePassword(actor: Actor, input: ChangePassword): Promise<UserEntity> {
     const known = await this.get(actor.userId);
     assertManagedLocally(known, 'password', '/newPassword');
-    if (!(await isPassword(known.passwordHash, input.currentPassword))) {
-      throw new DomainError('invalid-input', 'The current password is wrong.', {
-        faults: [{ pointer: '/currentPassword', message: 'is not your password' }],
-      });
-    }
+    await assertCurrentPassword(known, input.currentPassword);
     if (input.newPassword === input.currentPassword) {
       throw invalidInput([{ pointer: '/newPassword', message: 'must differ from the current password' }]);
     }
@@ -169,12 +168,37 @@ export class UsersService {
     return object;
   }
 
+  /** Needs the password, because the address can be used to replace it. */
+  async changeEmail(actor: Actor, { currentPassword, email }: ChangeEmail): Promise<UserEntity> {
+    await assertCurrentPassword(await this.get(actor.userId), currentPassword);
+    const { object } = await this.changes.store({
+      actor,
+      dryRun: false,
+      action: 'user.change-email',
+      title: 'Change own e-mail address',
+      work: async (tx) => {
+        const user = await this.lock(tx, actor.userId, { kind: 'any' });
+        const before = { email: user.email };
+        const saved = await tx.save(Object.assign(user, { email }));
+        return { subject: subjectOf(saved), before, after: { email }, object: saved };
+      },
+    });
+    return object;
+  }
+
   private async lock(tx: EntityManager, id: string, precondition: Precondition): Promise<UserEntity> {
     const user = await tx.findOne(UserEntity, { where: { id }, lock: { mode: 'pessimistic_write' } });
     if (user === null) throw new DomainError('not-found', `There is no user ${id}.`);
     assertMatches(precondition, user.revision);
     return user;
   }
+}
+
+async function assertCurrentPassword({ passwordHash }: UserEntity, password: string): Promise<void> {
+  if (await isPassword(passwordHash, password)) return;
+  throw new DomainError('invalid-input', 'The current password is wrong.', {
+    faults: [{ pointer: '/currentPassword', message: 'is not your password' }],
+  });
 }
 
 const nameTaken = (name: string): DomainError =>

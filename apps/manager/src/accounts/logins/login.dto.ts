@@ -6,7 +6,7 @@ export class SaveLogin {
   @Name('ada')
   name!: string;
 
-  /** The user need not change it. A new login without a password can only use sign-in links. */
+  /** The user need not change it. A new login without a password needs a sign-in link or a password reset. */
   @Optional()
   @ApiPropertyOptional()
   @NewPassword()

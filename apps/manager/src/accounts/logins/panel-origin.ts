@@ -18,15 +18,26 @@ export class PanelOrigin {
 
   /** Prefers a service domain, which has a public certificate, and then the host that the request was sent to. */
   async find({ protocol, host, hostname, socket }: FastifyRequest): Promise<string> {
-    const { reader } = this.transactor;
-    const domains = (await readServiceDomains(reader)).find(({ service }) => service === 'panel')?.domains ?? [];
-    if (domains.includes(hostname)) return `https://${host}`;
-    const { addresses, apiPort } = this.endpoints.listOutsideEndpoints(await readCluster(reader));
-    if (domains[0] !== undefined) return `https://${domains[0]}:${apiPort}`;
+    if ((await this.readDomains()).includes(hostname)) return `https://${host}`;
+    const requested = `${protocol}://${host}`;
     const isLocalSocket = socket.remoteAddress === undefined;
-    const inner = isLocalSocket ? ((await readPanelAddress(reader)) ?? addresses[0]) : undefined;
-    if (inner === undefined) return `${protocol}://${host}`;
+    return (await this.findConfigured(isLocalSocket ? null : requested)) ?? requested;
+  }
+
+  /** Returns the origin of a service domain, else `fallback`, else the origin of the panel's address. */
+  async findConfigured(fallback: string | null): Promise<string | null> {
+    const { reader } = this.transactor;
+    const [domain] = await this.readDomains();
+    const { addresses, apiPort } = this.endpoints.listOutsideEndpoints(await readCluster(reader));
+    if (domain !== undefined) return `https://${domain}:${apiPort}`;
+    if (fallback !== null) return fallback;
+    const inner = (await readPanelAddress(reader)) ?? addresses[0];
+    if (inner === undefined) return null;
     const address = (await readAddressBook(reader)).toPublic(inner);
     return `https://${isIPv6(address) ? `[${address}]` : address}:${apiPort}`;
+  }
+
+  private async readDomains(): Promise<readonly string[]> {
+    return (await readServiceDomains(this.transactor.reader)).find(({ service }) => service === 'panel')?.domains ?? [];
   }
 }

@@ -6,6 +6,8 @@ import { VersionedEntity } from '../../platform/database/versioned.entity.js';
 export const NOTIFICATION_ID = '0000000000000000000000TE11';
 
 export interface MailServer {
+  /** Set if somebody who may not log in as a customer has chosen this server or the panel's URL. */
+  readonly isForAlarmsOnly?: boolean;
   readonly host: string;
   readonly port: number;
   readonly from: string;

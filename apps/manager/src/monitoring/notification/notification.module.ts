@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { TypeOrmModule } from '@nestjs/typeorm';
+import { PasswordResetsModule } from '../../accounts/password-resets/password-resets.module.js';
 import { ChangesModule } from '../../changes/changes.module.js';
 import { ClusterModule } from '../../fleet/cluster/cluster.module.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
@@ -18,6 +19,7 @@ import { NotificationEntity } from './notification.entity.js';
 import { NotificationService } from './notification.service.js';
 import { AlarmNotifier } from './notifier.js';
 import { NoticeOutbox } from './outbox.js';
+import { ResetMailer } from './reset-mailer.js';
 import { NotificationTrial } from './trial.js';
 import { WaySettings } from './way-settings.js';
 import { managerWatchdogSteps } from './manager-watchdog-steps.js';
@@ -30,6 +32,7 @@ import { managerWatchdogSteps } from './manager-watchdog-steps.js';
     ClusterModule,
     EventsModule,
     MachineStatesModule,
+    PasswordResetsModule,
     ProbesModule,
     SecretsModule,
     SmsModule,
@@ -44,6 +47,7 @@ import { managerWatchdogSteps } from './manager-watchdog-steps.js';
     DatabaseWatch,
     NoticeOutbox,
     Courier,
+    ResetMailer,
     ManagerWatchdogSections,
   ],
 })

@@ -81,6 +81,7 @@ export class NotificationService {
         const [before, wasEnabled] = [audited(row), row.isEnabled];
         await this.apply(tx, row, spec);
         await this.applyWays(row, spec);
+        guardResetLinks(row, spec, actor);
         const object = await tx.save(row);
         // Do not send notifications for alarms that were raised while notifications were disabled.
         if (object.isEnabled && !wasEnabled) await markAllNotified(tx, this.clock.now());
@@ -151,6 +152,13 @@ export class NotificationService {
     if (recipientsOf(row).every(({ way }) => way !== 'mail') || (row.mail ?? settings.mail) !== null) return;
     throw invalidInput([{ pointer: '/spec/mail', message: 'is missing: a mail server is required to send e-mail' }]);
   }
+}
+
+/** Whoever chooses the mail server or the panel's URL could read the password reset links of all customers. */
+function guardResetLinks(row: NotificationEntity, { mail, panelUrl }: NotificationSpecPatch, actor: Actor): void {
+  const isForAlarmsOnly = !actor.scopes.has('accounts:write');
+  const isChosen = mail !== undefined || (panelUrl !== undefined && isForAlarmsOnly);
+  if (row.mail !== null && isChosen) row.mail = { ...row.mail, isForAlarmsOnly };
 }
 
 /** The panel's path is fixed, so the URL of any of its pages can be pasted. */

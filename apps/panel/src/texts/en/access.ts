@@ -22,6 +22,25 @@ export const access = {
       link: 'The sign-in link has expired or has already been used. Get a new one, or log in with your password.',
     },
   },
+  passwordReset: {
+    forgot: 'Forgot your password?',
+    back: 'Back to the login',
+    about: 'Customers get a link by mail to choose a new password. Other users must ask an admin.',
+    user: 'User name or e-mail address',
+    send: 'Send the link',
+    sent: 'Check your mail',
+    sentWhy:
+      'If this user is a customer with an e-mail address, a link is on its way. It works for 30 minutes. If no mail arrives, check your spam, or ask your provider.',
+    title: 'Choose a new password',
+    done: (name: string) => `The password of ${name} has been changed`,
+    email: 'E-mail address',
+    emailHelp: "Links to reset the password go here. If empty, they go to the account's contact address.",
+    changeEmail: 'Change the address',
+    goesTo: (email: string) => `If you forget your password, a link to reset it goes to ${email}.`,
+    goesToAccount:
+      "If you forget your password, a link to reset it goes to your account's contact address, if it has one.",
+    goesNowhere: 'Add an address, so that you can reset your password if you forget it.',
+  },
   newPassword: {
     title: (name: string) => `Choose your password, ${name}`,
     why: 'The password that you were given works for one login only. Choose a new password to continue.',

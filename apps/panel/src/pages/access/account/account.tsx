@@ -3,6 +3,7 @@ import type { ReactElement } from 'react';
 import { useSession } from '../../../api/session.js';
 import { texts } from '../../../texts/index.js';
 import { Page } from '../../../ui/page.js';
+import { EmailCard } from './email-card.js';
 import { PasswordCard } from './password-card.js';
 import { SecondFactorCard } from './second-factor-card.js';
 import { SessionsTable } from './sessions.js';
@@ -18,6 +19,7 @@ export function AccountPage(): ReactElement {
         {origin === 'own' ? (
           <>
             <PasswordCard />
+            {user.spec.role === 'customer' && <EmailCard />}
             <SecondFactorCard />
           </>
         ) : (

@@ -32,6 +32,11 @@ function RoleChoice({ role, onChange }: { role: Role; onChange: (role: Role) => 
   );
 }
 
+function EmailField(props: { value: string; onChange: (email: string) => void }): ReactElement {
+  const { email, emailHelp } = texts.passwordReset;
+  return <TextField label={email} help={emailHelp} pointer="/spec/email" {...props} />;
+}
+
 export interface NewCredentials {
   readonly name: string;
   readonly password: string;
@@ -48,11 +53,12 @@ export function AddUser({ onClose, onMade }: AddUserProps): ReactElement {
   const [name, setName] = useState('');
   const [displayName, setDisplayName] = useState('');
   const [role, setRole] = useState<Role>('viewer');
+  const [email, setEmail] = useState('');
   const add = (password: string, dryRun: boolean): Promise<unknown> =>
     answerOf(
       api.POST('/api/v1/users', {
         params: { query: { dryRun } },
-        body: { name, password, spec: { role, displayName } },
+        body: { name, password, spec: { role, displayName, email } },
       }),
     );
   const send = async (): Promise<NewCredentials> => {
@@ -82,6 +88,7 @@ export function AddUser({ onClose, onMade }: AddUserProps): ReactElement {
       />
       <TextField label={t.displayName} pointer="/spec/displayName" value={displayName} onChange={setDisplayName} />
       <RoleChoice role={role} onChange={setRole} />
+      {role === 'customer' && <EmailField value={email} onChange={setEmail} />}
     </FormDialog>
   );
 }
@@ -95,7 +102,8 @@ interface EditUserProps {
 export function EditUser({ user, onClose, onSaved }: EditUserProps): ReactElement {
   const [displayName, setDisplayName] = useState(user.spec.displayName);
   const [role, setRole] = useState<Role>(user.spec.role);
-  const { dialog, patchOf } = useTwoEditors(user, { spec: { displayName, role } });
+  const [email, setEmail] = useState(user.spec.email);
+  const { dialog, patchOf } = useTwoEditors(user, { spec: { displayName, role, email } });
   const send = (attempt: Attempt): Promise<User> => answerOf(api.PATCH('/api/v1/users/{id}', { ...patchOf(attempt) }));
   return (
     <FormDialog
@@ -108,6 +116,7 @@ export function EditUser({ user, onClose, onSaved }: EditUserProps): ReactElemen
     >
       <TextField label={t.displayName} pointer="/spec/displayName" value={displayName} onChange={setDisplayName} />
       <RoleChoice role={role} onChange={setRole} />
+      {role === 'customer' && <EmailField value={email} onChange={setEmail} />}
     </FormDialog>
   );
 }
