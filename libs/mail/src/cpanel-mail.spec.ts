@@ -37,6 +37,13 @@ describe(readCpanelMail.name, () => {
     ]);
   });
 
+  it("reports the owner's mail filters, but not the guard that cPanel puts into every filter file", () => {
+    const guard = '# Exim filter\nif not first_delivery and error_message then finish endif\n';
+    const rule = 'if\r\n $header_subject: contains "offer"\r\nthen\r\n finish\r\nendif\r\n';
+    expect(route({ 'vf/shop.example': guard })[1]).not.toContain('filters');
+    expect(route({ 'vf/shop.example': guard + rule })[1]).toContain('The mail filters of shop.example were skipped.');
+  });
+
   it('keeps the addresses that cPanel refuses or discards away from the catch-all', () => {
     const aliases =
       'Left@shop.example: :fail: Gone, sorry\nnoreply@shop.example: :blackhole:\na%b@shop.example: :fail:';

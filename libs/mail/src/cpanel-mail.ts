@@ -20,6 +20,9 @@ import { type DomainAddresses, expandDomainForwarder, isCatchAll } from './domai
 export const CPANEL_MAIL_FILE =
   /^(?:(?!homedir\/)[^/]+\/)?(homedir\/etc\/[^/]+\/(?:shadow|quota)|(?:vad?|vf|cp)\/[^/]+|dnszones\/[^/]+\.db)$/;
 
+/** cPanel starts each of the owner's rules with the line `if`. A file without any has only a guard on a single line. */
+export const hasCpanelFilters = (text: string): boolean => /^if\r?$/m.test(text);
+
 const QUOTA_MAX_MEGABYTES = 10_000_000;
 /** Ample for all the mailboxes and forwarders that a site may have. */
 const LISTS_MAX_CHARACTERS = 400_000;
@@ -54,7 +57,8 @@ class AddressLists {
     const mailboxes = readMailboxes(domain, pairsOf(`${settings}/shadow`), pairsOf(`${settings}/quota`), notes);
     const aliases = pairsOf(`va/${domain}`);
     const forwarders = readForwarders(domain, aliases, notes);
-    if (/^if\b/m.test(this.texts.get(`vf/${domain}`) ?? '')) notes.push(`The mail filters of ${domain} were skipped.`);
+    if (hasCpanelFilters(this.texts.get(`vf/${domain}`) ?? ''))
+      notes.push(`The mail filters of ${domain} were skipped.`);
     const blocked = aliases.flatMap(([name, targets]) => (BLOCKING_TARGET.test(targets) ? toAsciiAddress(name) : []));
     return { domain, mailboxes, forwarders, blocked: blocked.filter((address) => domainOf(address) === domain) };
   }

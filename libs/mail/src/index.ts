@@ -1,7 +1,7 @@
 export { domainOf, localPartOf, toAsciiAddress } from './addresses.js';
 export { renderAutoconfig } from './autoconfig.js';
 export { clientNameOf, listClientRecords } from './client-names.js';
-export { CPANEL_MAIL_FILE, readCpanelMail } from './cpanel-mail.js';
+export { CPANEL_MAIL_FILE, hasCpanelFilters, readCpanelMail } from './cpanel-mail.js';
 export { createDkimKey, listHostRecords, listMailRecords } from './dns-records.js';
 export { listFailedLogins, renderBlockedAddresses } from './dovecot-accounts.js';
 export { type DovecotVersion, toFolderDirectory } from './dovecot-folders.js';

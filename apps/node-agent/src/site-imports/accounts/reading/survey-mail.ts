@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { type AccountSurvey, mailDomainName } from '#libs/contracts';
-import { CPANEL_MAIL_FILE, domainOf, localPartOf } from '#libs/mail';
+import { CPANEL_MAIL_FILE, domainOf, hasCpanelFilters, localPartOf } from '#libs/mail';
 import { parseMail } from '../../mail/cpanel-mailboxes.js';
 import type { Staging } from '../staging.js';
 import type { SettingsTexts } from './account-settings.js';
@@ -9,8 +9,6 @@ import { measurePaths } from './home-files.js';
 import { listRealDirectory, readRealFile, resolveInHome } from './real-files.js';
 
 const LIST_BYTES_MAX = 2 ** 20;
-/** cPanel starts each of the owner's rules with this line. A file without any has only a guard on a single line. */
-const FILTER_RULE = /^if\r?$/m;
 
 /** The directories `mail` and `etc` of the former home. A path with a link in it counts as missing. */
 class MailFiles {
@@ -78,7 +76,7 @@ async function listMailboxLosses(files: MailFiles, addresses: readonly string[])
     ],
     [
       'The mail filters of these mailboxes are not imported',
-      async (mailbox) => FILTER_RULE.test(await files.read(`etc/${mailbox}/filter`)),
+      async (mailbox) => hasCpanelFilters(await files.read(`etc/${mailbox}/filter`)),
     ],
     [
       "Contacts, calendars and signatures are not imported. These users should export them from cPanel's webmail",
