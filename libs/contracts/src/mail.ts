@@ -1,15 +1,15 @@
 import { z } from 'zod';
+import { MAIL_DOMAINS_PER_SITE, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE } from '#libs/domain';
 import { servedMailRelay } from './mail-relay.js';
 import { siteImport } from './site-import.js';
 import { directoryName, siteUid } from './storage.js';
 import { id, instant, line } from './values.js';
 import { uplinkIp } from './address-providers.js';
 
+export { MAIL_DOMAINS_PER_SITE, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE };
+
 export const MAIL_PORTS = { smtp: 25, pop3: 110, imap: 143, submissions: 465, submission: 587, imaps: 993, pop3s: 995 } as const; // prettier-ignore
 export const MESSAGE_MAX_MEGABYTES = 50;
-export const MAIL_DOMAINS_PER_SITE = 50;
-export const MAILBOXES_PER_SITE = 500;
-export const MAIL_FORWARDERS_PER_SITE = 500;
 export const DESTINATIONS_PER_FORWARDER = 20;
 export const REPLY_MAX_LENGTH = 4000;
 /** The most messages of the queue, or lines of the log, in one answer of a node. */

@@ -1,3 +1,4 @@
+import { MAIL_DOMAINS_PER_SITE, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE } from '#libs/domain';
 import { defineKind } from '../kind.js';
 
 export const mailService = defineKind({
@@ -57,7 +58,7 @@ export const mailDomain = defineKind({
   scope: 'sites',
   exampleName: 'shop.example',
   owner: 'site',
-  maxPerSite: 50,
+  maxPerSite: MAIL_DOMAINS_PER_SITE,
   fields: {
     acceptsMail: {
       type: 'boolean',
@@ -90,7 +91,7 @@ export const mailbox = defineKind({
   scope: 'sites',
   exampleName: 'info@shop.example',
   owner: 'site',
-  maxPerSite: 500,
+  maxPerSite: MAILBOXES_PER_SITE,
   fields: {
     password: {
       type: 'secret',
@@ -154,7 +155,7 @@ export const mailForwarder = defineKind({
   scope: 'sites',
   exampleName: 'sales@shop.example',
   owner: 'site',
-  maxPerSite: 500,
+  maxPerSite: MAIL_FORWARDERS_PER_SITE,
   fields: {
     destinations: {
       type: 'text',
