@@ -135,11 +135,16 @@ map "$host $http_host" $directorate_host {
   default $host;
   "~*^(\\S+) \\1(?::\\d+)?\\z" $http_host;
 }
+# A director's default check asks a bare address for its start page, and gets the health page instead.
+map "$http_user_agent $host $uri" $directorate_without_site {
+  default unknown;
+  "~^directorate-check (?:[\\d.]+|\\[\\S+\\]) /\\z" check;
+}
 # Decides the responses that need no store.
 map "${visitor.scheme} $directorate_site:$uri" $directorate_turn {
   default "";
   "~^\\w+ [^:]*:${HEALTH_PATH.replaceAll('.', '\\.')}\\z" "";
-  "~^\\w+ :" unknown;
+  "~^\\w+ :" $directorate_without_site;
   "~^\\w+ \\S+ suspended " suspended;
   "~^\\w+ \\S+ unavailable " unavailable;
   "~^\\w+ [^:]*:/\\.well-known/acme-challenge/" "";
@@ -157,6 +162,9 @@ ${firstRules.join('\n')}
   ssl_certificate_key ${run}/tls/$directorate_certificate.pem;
   default_type text/html;
   add_header Retry-After $directorate_retry always;
+  if ($directorate_turn = check) {
+    rewrite ^ ${HEALTH_PATH} last;
+  }
   if ($directorate_turn = unknown) {
     return 404 '${PAGES.unknown}';
   }

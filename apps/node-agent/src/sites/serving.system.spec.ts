@@ -351,6 +351,17 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     expect(await readdir(`${root}/run/stores`)).toEqual(['s1.sock']);
   }, 60_000);
 
+  it("answers a director's default check with the health page, unless it names a host or a path", async () => {
+    await serve(plain);
+    const check = async (host: string, path = '/') =>
+      (await get(host, path, false, { 'user-agent': 'directorate-check' })).status;
+    await expect.poll(() => check('192.0.2.1', HEALTH_PATH), SOON).toBe(200);
+    expect([await check('192.0.2.1'), await check('[2001:db8::1]:80')]).toEqual([200, 200]);
+    expect([await check('gone.example'), await check('192.0.2.1', '/a'), (await get('192.0.2.1')).status]).toEqual([
+      404, 404, 404,
+    ]);
+  }, 60_000);
+
   it('shows that a site is suspended, and reports an unhealthy store to the directors', async () => {
     await serve({ ...shop, store: 's2' }, { ...plain, state: 'suspended', tls: null });
     await vi.waitFor(async () => expect((await get('plain.example')).status).toBe(503), SOON);
@@ -358,6 +369,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     expect(await get('192.0.2.1', HEALTH_PATH)).toMatchObject({ status: 200 });
     stores.see('s2', 'Its server does not answer.');
     await serve({ ...shop, store: 's2' }, plain, blog);
+    expect((await get('192.0.2.1', '/', false, { 'user-agent': 'directorate-check' })).status).toBe(503);
     const health = await get('plain.example', HEALTH_PATH);
     expect(health).toMatchObject({ status: 503, body: 's2: Its server does not answer.\n' });
     await vi.waitFor(async () => expect((await get('shop.example')).body).toContain('Back in a moment'), SOON);
