@@ -8,6 +8,7 @@ import { Transactor } from '../platform/database/transactor.js';
 import { IdempotencyService } from '../platform/idempotency/idempotency.service.js';
 import type { OperationSubject } from '../records/operations/operation.js';
 import type { Change, ChangeBatch, Changed } from './change.js';
+import { repeatAfterPreparation } from './preparation.js';
 import { type ChangeFrame, ChangePropagator, type Propagated } from './change-propagator.js';
 import { dryRun } from '../platform/database/dry-run.js';
 import { RunningChanges } from './running-changes.js';
@@ -124,9 +125,9 @@ export class ChangesService {
       if (!frame.dryRun) await this.record(tx, attempt, changed, result.operation?.id ?? null);
       return result;
     };
-    return repeatAfterDeadlock(() =>
-      this.running.track(() => (frame.dryRun ? dryRun(this.transactor, make) : this.transactor.run(make))),
-    );
+    const transact = (): Promise<BatchResult<T>> =>
+      this.running.track(() => (frame.dryRun ? dryRun(this.transactor, make) : this.transactor.run(make)));
+    return repeatAfterPreparation(() => repeatAfterDeadlock(transact));
   }
 
   private async record<T>(

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import {
   KNOWN_SECTIONS,
@@ -12,6 +12,7 @@ import {
 } from '#libs/contracts';
 import { keyBlobOf, matchesPasswordHash } from '#libs/uploads';
 import { run } from '../../../../apps/cli/src/run.js';
+import { KindServices } from '../../../../apps/manager/src/changes/kinds/kind-services.js';
 import { UploadWatch } from '../../../../apps/manager/src/sites/uploads/upload-watch.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
 import { TestCluster } from '../../harness/cluster.js';
@@ -116,6 +117,22 @@ describe('an upload account', () => {
   ])('is refused as %j', async (spec, pointer, message) => {
     const refused = problemOf(await admin.post('/upload-accounts', { site: 'shop', name: 'bad', spec }));
     expect(refused.errors).toMatchObject([{ pointer, message: expect.stringContaining(message) as string }]);
+  });
+
+  it('has its first host keys generated outside of the transaction, which a slow host would time out', async () => {
+    const services = manager.app.get(KindServices, { strict: false });
+    const encrypt = services.encryptSecret.bind(services);
+    const openWrites: number[] = [];
+    const locks = `SELECT 1 FROM pg_locks WHERE relation = 'site_object'::regclass AND mode = 'RowExclusiveLock'
+      AND database = (SELECT oid FROM pg_database WHERE datname = current_database())`;
+    const spy = vi.spyOn(services, 'encryptSecret').mockImplementation(async (secret) => {
+      if (secret.includes('RSA PRIVATE KEY')) openWrites.push((await manager.query(locks)).length);
+      return encrypt(secret);
+    });
+    onTestFinished(() => spy.mockRestore());
+    const body = { site: 'shop', name: 'first', spec: { publicKeys: [KEY] } };
+    expect((await admin.post('/upload-accounts?dryRun=true', body)).status).toBe(200);
+    expect(openWrites).toEqual([0]);
   });
 
   it('brings the host keys and a virtual service, which a cluster without accounts does not have', async () => {

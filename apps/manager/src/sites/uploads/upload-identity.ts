@@ -4,6 +4,7 @@ import type { DocumentSections } from '#libs/contracts';
 import { createSelfSigned } from '#libs/pki';
 import { createHostKeys, type HostKey } from '#libs/uploads';
 import { KindServices } from '../../changes/kinds/kind-services.js';
+import { NeedsPreparation } from '../../changes/preparation.js';
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { ACCOUNTS_IN_USE } from './upload-account.js';
@@ -33,7 +34,11 @@ export class UploadIdentity {
 
   async ensure(tx: EntityManager): Promise<void> {
     if ((await this.read(tx)) !== null) return;
-    this.generated ??= await this.generate();
+    if (this.generated === undefined) {
+      throw new NeedsPreparation(async () => {
+        this.generated ??= await this.generate();
+      });
+    }
     await tx.query('INSERT INTO upload_identity (identity) VALUES ($1) ON CONFLICT DO NOTHING', [this.generated]);
   }
 
