@@ -15,7 +15,7 @@ import {
 import { hashDatabasePassword } from '#libs/pki';
 import { DatabaseWatch } from '../../../apps/manager/src/databases/status/database-watch.js';
 import { Reports } from '../../../apps/manager/src/fleet/node-reports/reports.js';
-import { FailedInstallations } from '../../../apps/manager/src/sites/wordpress/failed-installations.js';
+import { EndedInstallations } from '../../../apps/manager/src/sites/wordpress/ended-installations.js';
 import { DatabaseFamilies } from '../../../apps/manager/src/monitoring/metrics/database-families.js';
 import { renderFamilies } from '../../../apps/manager/src/monitoring/metrics/exposition.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
@@ -384,7 +384,7 @@ describe('a database', () => {
     expect((await begin(second)).text).toContain('is being dumped, imported or restored');
   });
 
-  it('gets WordPress, whose cron job stays only if an installation has succeeded', async () => {
+  it('gets WordPress, whose cron job runs and stays only if an installation has succeeded', async () => {
     const reporting = setInterval(() => void one.report(), 1000);
     onTestFinished(() => clearInterval(reporting));
     const login = { database: 'shop_wp', databaseUser: 'anna', databasePassword: PASSWORD };
@@ -395,15 +395,17 @@ describe('a database', () => {
         const answer = await admin.post(`/sites/${siteIds.shop}/wordpress`, order, { prefer: 'wait=30' });
         expect(answer.body).toMatchObject({ operation: { state: outcome } });
       }
-      // The manager's own turn may remove the job first.
-      await Promise.allSettled([manager.app.get(FailedInstallations, { strict: false }).work()]);
-      return manager.query(`SELECT name FROM site_object WHERE kind = 'cron-job'`);
+      // The manager's own turn may change the job first.
+      await Promise.allSettled([manager.app.get(EndedInstallations, { strict: false }).work()]);
+      return manager.query(`SELECT name, spec -> 'enabled' AS enabled FROM site_object WHERE kind = 'cron-job'`);
     };
     expect(await restartsPhp(manager, 'shop', async () => expect(await listJobsAfter('failed')).toEqual([]))).toBe(
       true,
     );
     expect((await readServedSite(manager, 'shop')).usesPageCache).toBe(true);
-    expect(await listJobsAfter('failed', 'succeeded', 'failed')).toEqual([{ name: 'wp-cron' }]);
+    const versions = `SELECT body -> 'spec' -> 'enabled' AS enabled FROM configuration_object WHERE type = 'cron-job'`;
+    expect(await manager.query(versions)).toEqual([{ enabled: false }]);
+    expect(await listJobsAfter('failed', 'succeeded', 'failed')).toEqual([{ name: 'wp-cron', enabled: true }]);
     Object.assign(order, { usesPageCache: false });
     await listJobsAfter('succeeded');
     expect((await readServedSite(manager, 'shop')).usesPageCache).toBeUndefined();

@@ -48,6 +48,9 @@ async function run(cluster: HostingCluster, measure: Measure): Promise<void> {
   expectEqual((await client.request(await blog.upload('a file'))).text, 'a file', 'the upload');
   measure('WordPress runs behind Apache, with quotes in its passwords and markup in its title');
 
+  await eventually('wp-cron is enabled', PATIENCE_MS, async () =>
+    (await cluster.cli('sites', 'cron-jobs', 'show', 'odd', 'wp-cron', '-o', 'json')).includes('"enabled": true'),
+  );
   await cluster.cli('sites', 'cron-jobs', 'run', 'odd', 'wp-cron', '--wait');
   const verified = await cluster.cli('sites', 'verify', 'odd');
   for (const line of ['the certificate is valid until', 'Database odd: ready', 'Cron job wp-cron: last run'])

@@ -3,7 +3,7 @@ import { KindsModule } from '../../changes/kinds/kinds.module.js';
 import { OutboxModule } from '../../fleet/commands/outbox.module.js';
 import { CronModule } from '../cron/cron.module.js';
 import { SitesModule } from '../sites.module.js';
-import { FailedInstallations } from './failed-installations.js';
+import { EndedInstallations } from './ended-installations.js';
 import { WordpressController } from './wordpress.controller.js';
 import { WordpressInstallations } from './wordpress.service.js';
 
@@ -11,6 +11,6 @@ import { WordpressInstallations } from './wordpress.service.js';
 @Module({
   imports: [CronModule, KindsModule, OutboxModule, SitesModule],
   controllers: [WordpressController],
-  providers: [WordpressInstallations, FailedInstallations],
+  providers: [WordpressInstallations, EndedInstallations],
 })
 export class WordpressModule {}

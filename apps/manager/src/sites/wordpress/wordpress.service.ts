@@ -22,8 +22,14 @@ import { restartPhpAfter } from '../model/cache-times.js';
 
 const PATIENCE_MS = 30_000;
 const ANY: Precondition = { kind: 'any' };
-/** WordPress would otherwise start its scheduled tasks from page views, and two nodes would run some of them twice. */
-const CRON_JOB = { name: 'wp-cron', spec: { schedule: '*/5 * * * *', command: 'php html/wp-cron.php' } };
+/**
+ * WordPress would otherwise start its scheduled tasks from page views, and two nodes would run some of them twice.
+ * `EndedInstallations` enables the job once its script exists.
+ */
+const CRON_JOB = {
+  name: 'wp-cron',
+  spec: { schedule: '*/5 * * * *', command: 'php html/wp-cron.php', enabled: false },
+};
 
 /** Has an app server install WordPress into a site. */
 @Injectable()
