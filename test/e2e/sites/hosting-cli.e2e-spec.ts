@@ -68,6 +68,8 @@ describe('directorate stores and sites', () => {
     await done('sites', 'upload-accounts', 'add', 'bucher', 'deploy', '--generate-password');
     const summary = await done('sites', 'show', 'bucher');
     expect(summary).toMatch(/^Domains +bücher\.example$/m);
+    for (const text of [summary, await done('stores', 'show', 'main')])
+      expect(text).toMatch(/^State +\w.*\nSpare +\w.*\nDetail .*has not reported/m);
     expect(summary).toMatch(/^Disk +quota 10G$/m);
     expect(summary).toMatch(/^SFTP +bucher\.deploy at 192\.0\.2\.80, port 2222$/m);
     expect(summary).toMatch(/^Databases +none$/m);

@@ -1,9 +1,11 @@
+import type { Schemas } from '#libs/api-client';
 import { megabytesText, sizeText } from './sizes.js';
 import { cellText, indent, isObjectList, renderObjectList, safeText } from './table.js';
 
 /** A label with its value. A row without a value is left out. */
 export type Row = readonly [label: string, value: unknown];
 
+type Availability = Schemas['SiteView']['status']['availability'];
 type Fields = Readonly<Record<string, unknown>>;
 
 /** These fields serve API clients and the agents. `-o wide` shows them. */
@@ -67,13 +69,24 @@ function renderList(items: readonly unknown[]): string {
     .join('\n\n');
 }
 
+export const withReason = (state: string, reason: string): string => (reason === '' ? state : `${state}: ${reason}`);
+
+/** Says separately whether something works and whether it has a spare. */
+export const listAvailability = ({ state, reason, spare, spareReason }: Availability): Row[] => [
+  ['State', withReason(state, reason)],
+  ['Spare', withReason(spare, spareReason)],
+];
+
 /** Summarises an object of the API: its name, its state with the reason, the rest of its status, and its settings. */
 export function renderSummary(object: object): string {
   const { name, site, spec, status, ...others } = object as Fields;
-  const { state, reason, ...observed } = isFields(status) ? status : ({ status } as Fields);
-  const rows = [{ name, site, state, reason }, observed, others]
+  const { state, reason, availability, ...observed } = isFields(status) ? status : ({ status } as Fields);
+  const rows = [observed, others]
     .flatMap((fields) => Object.entries(fields))
     .filter(([field]) => !INTERNAL_FIELDS.has(field))
     .map(toRow);
-  return renderRows([['Settings', spec], ...rows]);
+  const states: Row[] = isFields(availability)
+    ? [...listAvailability(availability as Availability), ['Detail', reason]]
+    : toRows({ state, reason });
+  return renderRows([['Name', name], ['Site', site], ...states, ['Settings', spec], ...rows]);
 }

@@ -3,7 +3,7 @@ import { ApiProblem, type NamedObject, type Schemas } from '#libs/api-client';
 import { kindOf, type ListedKind } from '#libs/kinds';
 import { KindRequests } from '../../kinds/kind-requests.js';
 import { megabytesText, sizeText } from '../../output/sizes.js';
-import { renderRows, type Row } from '../../output/summary.js';
+import { listAvailability, renderRows, type Row, withReason } from '../../output/summary.js';
 import type { Session } from '../../session.js';
 import { listPublicAddresses } from './site-addresses.js';
 
@@ -22,7 +22,7 @@ export async function showSite(session: Session, site: Site): Promise<void> {
     ['Domains', spec.domains.map((domain) => domainToUnicode(domain) || domain)],
     ['Description', spec.description],
     ['Account', spec.account],
-    ['State', `${spec.state === 'active' ? status.state : spec.state}: ${status.reason}`],
+    ...listStates(site),
     ['Address', listPublicAddresses(site)],
     ['HTTPS', describeHttps(site)],
     ['Disk', describeUsage(status.usedBytes, spec.quotaBytes)],
@@ -37,6 +37,14 @@ export async function showSite(session: Session, site: Site): Promise<void> {
     ...listWarnings(site).map((text): Row => ['Warning', text]),
   ];
   session.printer.summary(site, renderRows(rows));
+}
+
+function listStates({ spec, status }: Site): Row[] {
+  if (spec.state !== 'active') return [['State', spec.state]];
+  // An older manager sends no availability.
+  const { availability }: Partial<Site['status']> = status;
+  if (availability === undefined) return [['State', withReason(status.state, status.reason)]];
+  return [...listAvailability(availability), ['Detail', status.state === 'up' ? null : status.reason]];
 }
 
 async function listBelongings(session: Session, site: string): Promise<Row[]> {
