@@ -117,6 +117,7 @@ export const SITES = [
   NGINX,
   { package: 'php-fpm', anyOf: ['8.2', '8.3', '8.4', '8.5'].map((version) => `/usr/sbin/php-fpm${version}`) },
   { package: 'bubblewrap', anyOf: ['/usr/bin/bwrap'] },
+  { package: 'libarchive-tools', anyOf: ['/usr/bin/bsdtar'] },
   { package: 'apache2-bin', anyOf: ['/usr/sbin/apache2'] },
   { package: 'media-types', anyOf: ['/etc/mime.types'] },
   { package: 'msmtp', anyOf: ['/usr/bin/msmtp'] },

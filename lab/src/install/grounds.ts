@@ -43,6 +43,7 @@ const BESIDE = [
   'mariadb-backup',
   'nginx-light',
   'bubblewrap',
+  'libarchive-tools',
   'knot',
   'postfix',
   'dovecot-imapd',

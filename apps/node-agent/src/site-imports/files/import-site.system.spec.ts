@@ -54,6 +54,14 @@ describe.runIf(process.getuid?.() === 0)(importSite.name, () => {
     expect(await page()).toBe('own');
   });
 
+  it('imports a ZIP archive, as wordpress.org offers it', async () => {
+    await write({ 'wordpress/index.html': 'own', 'wordpress/grüße.txt': '', '__MACOSX/wordpress/._index.html': '' });
+    execFileSync('bsdtar', ['-caf', 'latest.zip', 'wordpress', '__MACOSX'], { cwd: base, env: { LC_ALL: 'C.UTF-8' } });
+    await bring('latest.zip');
+    expect(await readdir(join(www, 'shop/html'))).toEqual(['grüße.txt', 'index.html']);
+    expect(await page()).toBe('own');
+  });
+
   it('asks which web root is meant when that is ambiguous', async () => {
     await write({ 'home/a.example/html/index.html': 'a', 'home/b.example/html/index.html': 'b' });
     await expect(bring('home')).rejects.toThrow(
@@ -67,7 +75,7 @@ describe.runIf(process.getuid?.() === 0)(importSite.name, () => {
     await write({ 'x/index.html': 'x', 'broken.tar.gz': 'x', 'packed.zip': 'PK\u0003\u0004' });
     execFileSync('tar', ['-c', '-P', '-f', join(base, 'up.tar'), '--transform=s,^x,../../up,', '-C', base, 'x']);
     await expect(bring('up.tar')).rejects.toThrow('The archive contains ../../up/');
-    await expect(bring('packed.zip')).rejects.toThrow('is a ZIP archive');
+    await expect(bring('packed.zip')).rejects.toThrow('packed.zip');
     await expect(bring('broken.tar.gz')).rejects.toThrow('tar');
     await expect(bring('x', 'not-there')).rejects.toThrow('not-there');
     expect(await page()).toBe('former');

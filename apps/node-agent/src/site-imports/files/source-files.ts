@@ -1,6 +1,8 @@
 import { once } from 'node:events';
+import { createReadStream } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { addAbortSignal, PassThrough, type Readable } from 'node:stream';
+import { buffer } from 'node:stream/consumers';
 import { DomainError } from '#libs/errors';
 import { pipeProgram } from '#libs/host';
 import { readLines } from '../../shared/read-lines.js';
@@ -52,10 +54,21 @@ export async function listSource(
   onEntry: (entry: Entry) => void,
   signal?: AbortSignal,
 ): Promise<SourceFiles> {
-  return (await stat(path)).isDirectory()
-    ? listDirectory(path, onEntry, signal)
-    : listArchive(path, openDiskFile(path), onEntry, signal);
+  if ((await stat(path)).isDirectory()) return listDirectory(path, onEntry, signal);
+  const isZip = (await buffer(createReadStream(path, { end: 3 }))).toString('hex') === ZIP;
+  return listArchive(path, isZip ? openZipAsTar(path) : openDiskFile(path), onEntry, signal);
 }
+
+/** A ZIP archive has its modes and links at its end, so this needs a file and not a stream. */
+const openZipAsTar =
+  (path: string): OpenStream =>
+  (read) =>
+    pipeProgram({
+      program: '/usr/bin/bsdtar',
+      args: ['-c', '-P', '-f', '-', '--format=gnutar', '--passphrase=none', '--exclude=__MACOSX', `@${path}`],
+      environment: { LC_ALL: 'C.UTF-8' },
+      output: (archive) => readAndDrain(archive, read),
+    });
 
 /** Reads small text files in one pass through the source, and returns them by path. */
 export async function readTexts(files: SourceFiles, entries: readonly Entry[]): Promise<Map<string, string>> {
