@@ -47,6 +47,7 @@ import { SiteProofsModule } from './sites/proofs/site-proofs.module.js';
 import { SitesModule } from './sites/sites.module.js';
 import { TrustedProxiesModule } from './sites/proxies/trusted-proxies.module.js';
 import { ShellModule } from './sites/shell/shell.module.js';
+import { FilesModule } from './sites/files/files.module.js';
 import { UploadsModule } from './sites/uploads/uploads.module.js';
 import { WordpressModule } from './sites/wordpress/wordpress.module.js';
 import { SmsJournalModule } from './sms/journal/sms-journal.module.js';
@@ -84,6 +85,7 @@ export class AppModule {
         SiteAutomationModule,
         UploadsModule,
         ShellModule,
+        FilesModule,
         TrustedProxiesModule,
         DnsModule,
         SmsModule,

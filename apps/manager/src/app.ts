@@ -9,6 +9,7 @@ import { correlate } from './platform/http/headers/correlation.js';
 import { FieldsInterceptor } from './platform/http/lists/fields.interceptor.js';
 import { allowLargeBodies, BODY_LIMIT_BYTES } from './platform/http/bodies/body-limits.js';
 import { readJsonBodies } from './platform/http/bodies/json-bodies.js';
+import { acceptStreamedBodies } from './platform/http/bodies/streamed-bodies.js';
 import { LinkHeaderInterceptor } from './platform/http/headers/link-header.interceptor.js';
 import { negotiateMediaTypes } from './platform/http/headers/media-types.js';
 import { answerBadUrl } from './platform/http/problems/bad-url.js';
@@ -37,6 +38,7 @@ export async function createApp(config: ManagerConfig, logger?: LoggerService): 
   rememberRoutes(fastify);
   allowLargeBodies(fastify);
   readJsonBodies(fastify);
+  acceptStreamedBodies(fastify);
   const app = await NestFactory.create<NestFastifyApplication>(AppModule.with(config), adapter, {
     bodyParser: false,
     abortOnError: false,

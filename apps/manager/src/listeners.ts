@@ -4,6 +4,7 @@ import { createServer, type RequestListener, type Server, type ServerResponse } 
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
 import { join } from 'node:path';
 import type { ManagerConfig } from '#libs/config';
+import { limitBodyTime } from './platform/http/bodies/streamed-bodies.js';
 import { DEFAULT_LISTENER_SETTINGS } from './platform/listener/listener-settings.js';
 import { readListenerCertificates } from './platform/listener/listener-certificates.js';
 
@@ -131,6 +132,7 @@ export async function closeListeners(listeners: readonly Listener[], graceMs: nu
 function listening(server: Server, where: { port: number; host: string } | { path: string }): Promise<void> {
   const open = new Set<ServerResponse>();
   answering.set(server, open);
+  limitBodyTime(server);
   server.on('request', (_request, response) => {
     open.add(response);
     response.once('close', () => open.delete(response));

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { IMPORT_PARTS_PATH, STANDBY_DATA_PATH } from '#libs/contracts';
+import { FILES_PATH, IMPORT_PARTS_PATH, STANDBY_DATA_PATH } from '#libs/contracts';
 import { isOutdated } from '#libs/host';
 import { Agent } from './agent.js';
 import { composeExecutor } from './commands/compose-executor.js';
@@ -41,6 +41,7 @@ import { shutdownStages } from './shutdown/shutdown-stages.js';
 import { siteImportsFeature } from './site-imports/site-imports.feature.js';
 import { backupsFeature } from './sites/backups/backups.feature.js';
 import { cronFeature } from './sites/cron/cron.feature.js';
+import { filesFeature } from './sites/files/files.feature.js';
 import { siteLogsFeature } from './sites/logs/site-logs.feature.js';
 import { phpUpkeepFeature } from './sites/php/php-upkeep.feature.js';
 import { pageCacheFeature } from './sites/page-cache/page-cache.feature.js';
@@ -82,6 +83,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
   const pageCache = pageCacheFeature(context, storage.exports.states, sites.exports);
   const siteLogs = siteLogsFeature(context);
   const shell = shellFeature(context, sites.exports, storage.exports);
+  const files = filesFeature(context, sites.exports);
   const siteImports = siteImportsFeature(context, databases.exports.transfers, mail.exports);
   const catalogue = servicesFeature(context, { byRole: (name) => redundancy.exports.identities.wants(name) });
   const redundancy = redundancyFeature(context, {
@@ -110,6 +112,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     // Logins must have stopped before the sites report that nothing writes to a paused site.
     uploadsFeature(context, shell.exports),
     shell,
+    files,
     httpsFeature(),
     pageCache,
     sites,
@@ -138,6 +141,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
     siteLogs: siteLogs.exports,
     pageCache: pageCache.exports,
     siteRuns: shell.exports.runs,
+    fileActions: files.exports,
     importParts: siteImports.exports,
     services: catalogue.exports.services,
     watchdog: watchdog.exports,
@@ -162,6 +166,7 @@ export async function composeAgent(agentContext: AgentContext): Promise<Agent> {
     sites,
     siteLogs,
     siteRuns,
+    fileActions,
     importParts,
     pageCache,
     services,
@@ -221,6 +226,7 @@ export async function composeAgent(agentContext: AgentContext): Promise<Agent> {
     arrivals: {
       accept: (request, connection, head) => {
         const { url = '' } = request;
+        if (url === FILES_PATH) return fileActions.serve(request, connection);
         if (url.startsWith(STANDBY_DATA_PATH)) return redundancy.standbyData.serveRequest(request, connection);
         if (url.startsWith(IMPORT_PARTS_PATH)) return importParts.serve(request, connection);
         return storage.arrivals.accept(request, connection, head);

@@ -1,7 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { request as httpRequest, type IncomingMessage, type RequestOptions } from 'node:http';
 import { request as httpsRequest } from 'node:https';
-import { Readable } from 'node:stream';
+import { pipeline, Readable } from 'node:stream';
 import type { ReadableStream } from 'node:stream/web';
 import type { PeerCertificate } from 'node:tls';
 import { DomainError, messageOf } from '#libs/errors';
@@ -24,10 +24,13 @@ const SILENCE_MS = 60_000;
 const KEEP_ALIVE_MS = 5000;
 const WITHOUT_BODY = new Set([101, 103, 204, 205, 304]);
 
+/** The body of an upload is streamed, so the request must state its length. */
+export const isUpload = ({ headers }: Request): boolean => headers.get('content-type') === 'application/octet-stream';
+
 /** A `fetch` over unix sockets, plain HTTP, and TLS under the cluster's own CA. */
 export function createTransport(options: TransportOptions): (request: Request) => Promise<Response> {
   return async (request) => {
-    const body = request.body === null ? null : Buffer.from(await request.arrayBuffer());
+    const body = request.body === null || isUpload(request) ? null : Buffer.from(await request.arrayBuffer());
     const answer = await send(request, body, options);
     const status = answer.statusCode ?? 0;
     const stream = WITHOUT_BODY.has(status) ? null : (Readable.toWeb(answer) as ReadableStream<Uint8Array>);
@@ -59,7 +62,13 @@ function send(request: Request, body: Buffer | null, options: TransportOptions):
     call.setSocketKeepAlive(true, KEEP_ALIVE_MS);
     call.on('timeout', () => call.destroy(new Error(`no answer within ${silenceMs} ms`)));
     call.on('error', (cause) => reject(unreachable(endpoint, cause)));
-    call.end(body ?? undefined);
+    if (body !== null || request.body === null) {
+      call.end(body ?? undefined);
+      return;
+    }
+    pipeline(request.body, call, () => undefined);
+    // After a refusal, the rest of the file would be sent in vain.
+    call.on('response', (answer) => answer.on('end', () => call.writableEnded || call.destroy()));
   });
 }
 

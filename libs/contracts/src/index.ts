@@ -37,6 +37,7 @@ export * from './mailboxes.js';
 export * from './site-php.js';
 export * from './site-requests.js';
 export * from './site-runs.js';
+export * from './site-files.js';
 export * from './sites.js';
 export * from './challenges.js';
 export * from './cpanel.js';

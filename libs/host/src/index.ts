@@ -107,3 +107,4 @@ export { startByFork, type StartedProgram } from './command/start-program.js';
 export { ADMIT_SESSION_SCRIPT, renderConnectionScript, START_SESSION_SCRIPT } from './shell/shell-scripts.js';
 export { findShellObstacle } from './shell/shell-trial.js';
 export { startSiteCommand } from './shell/site-command.js';
+export { type FileArea, startFileWorker } from './file-manager/file-worker.js';

@@ -15,6 +15,7 @@ export const FEATURES = {
   sites: ['libs/host/src/sandbox', 'libs/sites'],
   'sites/uploads': ['libs/uploads'],
   'sites/cron': [],
+  'sites/files': ['libs/host/src/file-manager'],
   'sites/shell': ['libs/host/src/shell'],
   'sites/php': [],
   'sites/page-cache': [],

@@ -134,6 +134,7 @@ describe('the limits of databases', () => {
   });
 
   it("share the site's connections among its users", async () => {
+    const INTERNAL_CONNECTIONS = 6;
     const readShares = async () => {
       const { app } = cluster.manager;
       const services = await app.get(Transactor).run((tx) => app.get(SiteAccounts, { strict: false }).read(tx));
@@ -143,11 +144,11 @@ describe('the limits of databases', () => {
     const addUser = (name: string) =>
       requireAccepted(site.owner.post('/database-users', { site: 'data', name, spec: { password } }));
     await addUser('data_1');
-    expect(await readShares()).toEqual([100]);
+    expect(await readShares()).toEqual([100, INTERNAL_CONNECTIONS]);
     for (const name of ['data_2', 'data_3', 'data_4']) await addUser(name);
-    expect(await readShares()).toEqual([50, 50, 50, 50]);
+    expect(await readShares()).toEqual([50, 50, 50, 50, INTERNAL_CONNECTIONS]);
     await cli('sites update data --max-database-connections 600');
-    expect(await readShares()).toEqual([150, 150, 150, 150]);
+    expect(await readShares()).toEqual([150, 150, 150, 150, INTERNAL_CONNECTIONS]);
   });
 
   it('are taken over from an earlier release: the quota of a removed database, and 100 connections per user', async () => {

@@ -97,11 +97,18 @@ const NOUNS: Readonly<Record<string, string>> = {
   'nodes/{id}/director-settings': 'services',
   failover: 'services',
   'nodes/{id}/hand-over': 'services',
+  'nodes/{id}/import-files': 'sites',
+  'nodes/{id}/import-files/content': 'sites',
+  'nodes/{id}/import-files/remove': 'sites',
 };
 /** Routes that use POST because of what the request contains. They change nothing. */
 const ONLY_LOOKS = ['join-keys/decode', 'sms/route-trials', 'sms/text-previews'].map((path) => `POST /api/v1/${path}`);
 /** Routes that only read, but show private data such as the addresses of visitors. */
 const ONLY_FOR_WRITERS = [
+  'GET /api/v1/sites/{id}/files',
+  'GET /api/v1/sites/{id}/files/content',
+  'GET /api/v1/nodes/{id}/import-files',
+  'GET /api/v1/nodes/{id}/import-files/content',
   'GET /api/v1/sites/{id}/runs/{runId}',
   'GET /api/v1/sites/{id}/logs',
   'GET /api/v1/sites/{id}/backups/runs',

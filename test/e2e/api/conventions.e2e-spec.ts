@@ -356,6 +356,8 @@ afterAll(() => cluster.stop());
 describe('every route that changes an object', () => {
   /** A session or a running command has no revision that a client could have seen, and it can end only once. */
   const WITHOUT = /^DELETE \/(sessions|sites\/\{id\}\/runs)\//;
+  /** An upload without If-Match creates a file. Their versions need a node, and are tested in `sites/files`. */
+  const UPLOADS = ['PUT /sites/{id}/files/content', 'PUT /nodes/{id}/import-files/content'];
 
   it('needs If-Match', () => {
     const changing = routes.filter(({ method }) => method === 'put' || method === 'patch' || method === 'delete');
@@ -366,7 +368,7 @@ describe('every route that changes an object', () => {
         .filter((route) => has(route, 'If-Match'))
         .map(nameOf)
         .sort(),
-    ).toEqual(Object.keys(guarded).sort());
+    ).toEqual([...Object.keys(guarded), ...UPLOADS].sort());
   });
 
   it('answers 428 without If-Match and 412 with an old revision, and changes nothing', async () => {

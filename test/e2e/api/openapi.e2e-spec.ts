@@ -177,16 +177,17 @@ describe('the OpenAPI document', () => {
 
   it('describes every body and every answer by a schema', () => {
     for (const { method, operationId, requestBody, responses, path } of operations()) {
+      const type = path.endsWith('files/content') ? 'application/octet-stream' : 'application/json';
       const isBodiless = WITHOUT_BODY.some((ending) => path.endsWith(`/${ending}`));
       if ((method === 'post' || method === 'put' || method === 'patch') && !isBodiless) {
-        expect(requestBody?.content['application/json']?.schema, operationId).toBeDefined();
+        expect(requestBody?.content[type]?.schema, operationId).toBeDefined();
       }
       const good = Object.entries(responses).filter(([status]) => status.startsWith('2') && status !== '204');
       for (const [status, { content = {} }] of good) {
         const isStream = path.endsWith('/events') || path.endsWith('/stream') || path.endsWith('/export');
         const isText = path.includes('/node-') || path === '/api/v1/manager/diagnosis';
         const [other] = isText ? Object.values(content) : [];
-        if (!isStream) expect((other ?? content['application/json'])?.schema, `${operationId} ${status}`).toBeDefined();
+        if (!isStream) expect((other ?? content[type])?.schema, `${operationId} ${status}`).toBeDefined();
       }
     }
   });

@@ -190,7 +190,7 @@ describe('a database', () => {
       .poll(() => serverOn(one), PATIENT)
       .toMatchObject({
         databases: [{ name: 'shop_wp', quotaBytes: 2 ** 30 }],
-        users: [{ name: 'anna', passwordHash, databases: ['shop_wp'], isLocked: false }],
+        users: [{ name: 'anna', passwordHash, databases: ['shop_wp'], isLocked: false }, { name: expect.stringMatching(/^adminer_/) as unknown, databases: ['shop_wp'] }],
       });
     await expect
       .poll(() => two.document?.sections?.sites?.served.map(({ databaseServiceId }) => databaseServiceId), PATIENT)
@@ -498,7 +498,7 @@ describe('a database', () => {
     expect(imported.body).toMatchObject({ operation: { state: 'succeeded' } });
     expect(imported.text).toContain(ACCOUNT.notes[0]);
     expect(await readServedSite(manager, 'first')).toHaveProperty('phpRestartedAt');
-    expect(serverOn(one)?.users.at(-1)).toMatchObject({
+    expect(serverOn(one)?.users.find(({ name }) => name === 'old')).toMatchObject({
       name: 'old',
       passwordHash: FORMER_HASH,
       databases: ['old_wp'],

@@ -47,7 +47,7 @@ export class ImportDirectory {
   }
 
   /** Creates the import directory and checks that root controls it, because its contents are read as root. */
-  private async prepare(): Promise<void> {
+  async prepare(): Promise<void> {
     await mkdir(this.path, { recursive: true, mode: 0o750 });
     const { uid, mode } = await stat(this.path);
     if (uid === process.getuid?.() && (mode & OTHERS_WRITE) === 0) return;

@@ -7,7 +7,6 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import type { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { readRecentPurges } from '../model/claims.js';
 import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
-import { readToolDomains } from '../model/tool-logins.js';
 import { chooseServerAddress, findAddress } from './server-address.js';
 import type { SiteAccounts } from './site-accounts.js';
 import { readWebmailAccount } from './tool-accounts.js';
@@ -25,11 +24,9 @@ export async function readDatabaseSections(
   if (services.length === 0) return new Map();
   const accounts = await siteAccounts.read(tx);
   const purges = await readRecentPurges(tx);
-  const hasAdminer = (await readToolDomains(tx, 'adminer')).length > 0;
   const webmail = await readWebmailAccount(tx, cipher);
   const accountsOf = (id: string): Accounts => {
     let { databases = [], users = [] } = accounts.get(id) ?? {};
-    if (hasAdminer) users = users.concat(accounts.get(id)?.adminerUsers ?? []);
     if (webmail?.database.id === id)
       [databases, users] = [databases.concat(webmail.database), users.concat(webmail.user)];
     return { databases, users, purgedIds: purges.filter(({ serviceId }) => serviceId === id).map((purge) => purge.id) };

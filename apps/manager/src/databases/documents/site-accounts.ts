@@ -13,8 +13,6 @@ interface Accounts {
   readonly serviceId: string;
   readonly databases: HostedDatabase[];
   readonly users: HostedDatabaseUser[];
-  /** One for each site that has a database. They exist on the server only while Adminer is on. */
-  readonly adminerUsers: HostedDatabaseUser[];
 }
 
 /**
@@ -40,11 +38,10 @@ export class SiteAccounts {
     await this.load(tx, changed);
     const byService = new Map<string, Accounts>();
     for (const site of sites) {
-      for (const { serviceId, databases, users, adminerUsers } of this.bySite.get(site) ?? []) {
-        const all = byService.get(serviceId) ?? { serviceId, databases: [], users: [], adminerUsers: [] };
+      for (const { serviceId, databases, users } of this.bySite.get(site) ?? []) {
+        const all = byService.get(serviceId) ?? { serviceId, databases: [], users: [] };
         all.databases.push(...databases);
         all.users.push(...users);
-        all.adminerUsers.push(...adminerUsers);
         byService.set(serviceId, all);
       }
     }
@@ -62,8 +59,9 @@ export class SiteAccounts {
         listAccounts(site, serviceId, own, users.get(site.id) ?? []),
       );
       const owner = { id: site.id, isLocked: site.state !== 'active' };
+      // Adminer logs in as this user, and so do dumps and imports that are given no password.
       for (const own of accounts.filter((one) => one.databases.length > 0))
-        own.adminerUsers.push(await describeToolUser(this.cipher, 'adminer', owner, own.databases));
+        own.users.push(await describeToolUser(this.cipher, 'adminer', owner, own.databases));
       this.bySite.set(site, accounts);
     }
   }
@@ -86,7 +84,6 @@ function listAccounts(
   const share = maxConnections === DEFAULT_USER_CONNECTIONS ? {} : { maxConnections };
   return {
     serviceId,
-    adminerUsers: [],
     databases: databaseClaims.flatMap(({ id, siteId, name, spec }) =>
       spec === null ? [] : { id, siteId, name, quotaBytes: quotaBytesOf(spec) },
     ),

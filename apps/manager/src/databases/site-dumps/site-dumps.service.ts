@@ -14,10 +14,12 @@ import type { Actor } from '../../platform/actor/actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { assertDatabaseIsIdle } from '../objects/database-transfers.js';
 import { type Database, Databases } from '../objects/databases.service.js';
 import { readClaims } from '../model/claims.js';
+import { deriveToolPassword, nameToolLogin } from '../model/tool-logins.js';
 import { describeTransfer, nameTransfer } from '../objects/transfer-operation.js';
 import { ServiceConditions } from '../status/service-conditions.js';
 import type { CreateSiteDump } from './site-dump.dto.js';
@@ -36,16 +38,18 @@ export class SiteDumps {
     private readonly operations: OperationsService,
     private readonly outbox: CommandOutbox,
     private readonly services: KindServices,
+    private readonly cipher: SecretCipher,
   ) {}
 
   /** Imports `file`, or writes a dump if it is null. */
   async begin(actor: Actor, id: string, login: CreateSiteDump, file: string | null): Promise<ChangeResult<Database>> {
     const database = await this.databases.get(id);
     const { name, siteId, spec } = database;
-    const { user } = login;
+    const user = login.user ?? nameToolLogin('adminer', siteId);
+    const secret = login.user === undefined ? await deriveToolPassword(this.cipher, user) : login.password;
     const nodes = await this.reports.readAll();
     const writer = (await this.conditions.read()).get(spec.service)?.writer?.node;
-    const password = await this.services.encryptSecret(login.password);
+    const password = await this.services.encryptSecret(secret ?? '');
     const until = new Date(this.services.clock.now().getTime() + BEGINS_WITHIN_MS).toISOString();
     const result = await this.services.changes.store({
       actor,
@@ -55,7 +59,7 @@ export class SiteDumps {
         await lockUntilCommit(tx, 'hosting');
         const site = await this.sites.get(siteId, tx);
         if (site.state !== 'active') throw new DomainError('conflict', `The site ${site.name} is ${site.state}.`);
-        await assertIsWritingUser(tx, siteId, user);
+        if (login.user !== undefined) await assertIsWritingUser(tx, siteId, user);
         await assertSiteIsIdle(tx, site);
         await assertDatabaseIsIdle(tx, database);
         const store = await tx.findOneByOrFail(StoreEntity, { id: site.storeId });

@@ -4,6 +4,7 @@ import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { IdempotencyModule } from '../../platform/idempotency/idempotency.module.js';
 import { AuditModule } from '../../records/audit/audit.module.js';
+import { SiteServers } from '../core/site-servers.js';
 import { SitesModule } from '../sites.module.js';
 import { UploadsModule } from '../uploads/uploads.module.js';
 import { ShellStatuses } from './shell-statuses.js';
@@ -22,6 +23,6 @@ import { SiteRuns } from './site-runs.service.js';
     UploadsModule,
   ],
   controllers: [SiteShellController],
-  providers: [ShellStatuses, SiteRuns],
+  providers: [ShellStatuses, SiteServers, SiteRuns],
 })
 export class ShellModule {}

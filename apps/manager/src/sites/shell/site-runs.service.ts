@@ -11,8 +11,6 @@ import {
 import { DomainError, messageOf } from '#libs/errors';
 import { NodeCalls } from '../../fleet/certificates/node-calls.js';
 import type { Machine } from '../../fleet/machines/machine.js';
-import { MachineRepository } from '../../fleet/machines/machine.repository.js';
-import { Reports } from '../../fleet/node-reports/reports.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { newId } from '../../platform/common/new-id.js';
 import { Clock } from '../../platform/config/clock.js';
@@ -22,10 +20,8 @@ import { IdempotencyService } from '../../platform/idempotency/idempotency.servi
 import { AuditService } from '../../records/audit/audit.service.js';
 import type { OperationSubject } from '../../records/operations/operation.js';
 import { ASK_AN_OPERATOR } from '../core/granted-change.js';
-import { ServedSites } from '../core/site-status.js';
+import { SiteServers } from '../core/site-servers.js';
 import { SitesService } from '../core/sites.service.js';
-import type { SiteEntity } from '../model/site.entity.js';
-import { knowsShells } from '../uploads/upload-condition.js';
 import type { SiteRunView, StartSiteRun } from './site-run.dto.js';
 
 interface KnownRun {
@@ -55,8 +51,7 @@ export class SiteRuns {
 
   constructor(
     private readonly sites: SitesService,
-    private readonly machines: MachineRepository,
-    private readonly reports: Reports,
+    private readonly servers: SiteServers,
     private readonly calls: NodeCalls,
     private readonly audit: AuditService,
     private readonly idempotency: IdempotencyService,
@@ -74,7 +69,7 @@ export class SiteRuns {
     }
     const { command, directory = '', stdin = '', timeoutSeconds = SITE_RUN_LIMITS.timeoutSeconds.default } = input;
     assertRunnable(command);
-    const machines = await this.listServers(site);
+    const machines = await this.servers.list(site, 'run commands');
     const runId = newId(this.clock.now());
     const program = command[0]?.slice(0, AUDITED_PROGRAM_LENGTH);
     // The entry comes first, so that nothing runs unrecorded, and a repeated request never starts the command again.
@@ -127,24 +122,6 @@ export class SiteRuns {
     throw new DomainError('not-found', `You have no command ${runId} on this site.`, {
       hint: 'The manager forgets a command five minutes after its end, and when it restarts.',
     });
-  }
-
-  /** Lists the app servers that serve the site. Their order is constant, so that a command sees the last one's files. */
-  private async listServers(site: SiteEntity): Promise<Machine[]> {
-    if (site.state !== 'active') throw new DomainError('conflict', `The site ${site.name} is ${site.state}.`);
-    const machines = await this.machines.list();
-    const reporting = await this.reports.addSiteIds(this.reports.readFor(machines));
-    const { nodes, reason } = new ServedSites(reporting).readCondition(site);
-    if (nodes.some(({ state }) => state === 'paused'))
-      throw new DomainError('conflict', `The site ${site.name} is paused while its files are moved or recovered.`);
-    const serving = reporting.filter(({ id }) => nodes.some((node) => node.nodeId === id && node.state === 'serving'));
-    if (serving.length === 0) throw new DomainError('conflict', `No app server can run the command. ${reason}`);
-    const able = serving.filter(({ report }) => report !== null && knowsShells(report.agentVersion));
-    if (able.length === 0)
-      throw new DomainError('conflict', 'The agents of the app servers are too old to run commands: update them.');
-    return machines
-      .filter(({ id }) => able.some((node) => node.id === id))
-      .toSorted((one, other) => Number(one.isInMaintenance) - Number(other.isInMaintenance));
   }
 
   /** Moves on only after a refusal. A node that has not answered may have started the command. */

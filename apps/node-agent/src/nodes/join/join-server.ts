@@ -104,7 +104,7 @@ export class JoinServer {
       (request, response) => void this.serve(request, response),
     );
     server.on('upgrade', (request, connection, head) => void this.options.arrivals.accept(request, connection, head));
-    server.maxConnections = 64;
+    server.maxConnections = 128;
     server.on('tlsClientError', (error) => this.options.log.debug('a TLS handshake failed', { error: error.message }));
     this.server = server;
     await new Promise<void>((resolve, reject) => {

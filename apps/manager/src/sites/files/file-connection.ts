@@ -1,0 +1,76 @@
+import type { Socket } from 'node:net';
+import { finished, Readable } from 'node:stream';
+import { FILE_LIMITS, type FileAnswer, fileAnswer, type FileRequest } from '#libs/contracts';
+import { DomainError, messageOf } from '#libs/errors';
+import { readLine } from '#libs/pki';
+
+const PREPARE_MS = 20_000;
+
+/** One action on files, in the steps that `FILES_PATH` describes. */
+export class FileConnection {
+  private constructor(private readonly socket: Socket) {}
+
+  /** Has the node check the request. Nothing has changed if this fails. */
+  static async prepare(socket: Socket, request: FileRequest): Promise<FileConnection> {
+    const connection = new FileConnection(socket);
+    socket.on('timeout', () => socket.destroy(new Error('no progress in time'))).setTimeout(PREPARE_MS);
+    socket.write(`${JSON.stringify(request)}\n`);
+    await connection.readAnswer();
+    const isTransfer = ['list', 'read', 'write'].includes(request.order.action);
+    socket.setTimeout(isTransfer ? FILE_LIMITS.stallMs : FILE_LIMITS.workMs);
+    return connection;
+  }
+
+  async perform(contents?: Readable): Promise<FileAnswer> {
+    const { socket } = this;
+    socket.write('\n');
+    if (contents !== undefined) {
+      contents.pipe(socket, { end: false });
+      // After the last byte, the node may need a long time to write its cache to disk.
+      finished(contents, (error) => (error ? socket.destroy(error) : socket.setTimeout(FILE_LIMITS.workMs)));
+    }
+    try {
+      return await this.readAnswer();
+    } catch (cause) {
+      if (cause instanceof DomainError) throw cause;
+      throw new DomainError('node-unreachable', `The action was interrupted: ${messageOf(cause)}.`, {
+        cause,
+        hint: 'No file is left half written. Check the result, and try again.',
+      });
+    } finally {
+      contents?.unpipe(socket).resume();
+    }
+  }
+
+  /** The stream fails unless it gets exactly this many bytes, so that a broken download never looks complete. */
+  readContents(bytes: number): Readable {
+    const { socket } = this;
+    async function* readExactly(): AsyncGenerator<Buffer> {
+      let left = bytes;
+      if (left === 0) return;
+      for await (const chunk of socket as AsyncIterable<Buffer>) {
+        yield chunk.subarray(0, left);
+        left -= chunk.length;
+        if (left <= 0) return;
+      }
+      throw new DomainError('node-unreachable', 'The download was interrupted.');
+    }
+    return Readable.from(readExactly(), { objectMode: false }).once('close', () => this.close());
+  }
+
+  close(): void {
+    this.socket.destroy();
+  }
+
+  private async readAnswer(): Promise<FileAnswer> {
+    try {
+      const answer = fileAnswer.parse(JSON.parse(await readLine(this.socket, FILE_LIMITS.lineBytes)));
+      if (answer.refusal === undefined) return answer;
+      const { code, message } = answer.refusal;
+      throw new DomainError(code, message, code === 'too-many-requests' ? { retryAfterSeconds: 1 } : {});
+    } catch (error) {
+      this.close();
+      throw error;
+    }
+  }
+}

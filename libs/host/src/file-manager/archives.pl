@@ -1,0 +1,146 @@
+# Packs and unpacks archives with bsdtar, which refuses entries that contain ".." or lie behind a link.
+use strict;
+use warnings;
+use POSIX ();
+
+our ($root, %order, $child, $MULTIBYTE);
+my $BSDTAR = '/usr/bin/bsdtar';
+my $UNPACK_FAILED = 'Nothing was unpacked';
+my $ZIP_FROM_UNIX = "\3";
+
+# Runs a program that writes an unknown amount, and stops it before it fills a store that other sites need too.
+sub run_writer {
+  my ($what, $failure, @command) = @_;
+  my ($reserve, $complaints) = (read_free_bytes() / 20, '');
+  $child = open(my $output, '-|') // die "Cannot start $command[0]: $!\n";
+  if (!$child) {
+    open STDERR, '>&', \*STDOUT;
+    open STDIN, '<', '/dev/null';
+    exec @command or POSIX::_exit(127);
+  }
+  my ($has_ended, $is_short);
+  until ($has_ended || $is_short || length $complaints > 4096) {
+    vec(my $readable = '', fileno $output, 1) = 1;
+    if (select($readable, undef, undef, 0.25) > 0) { $has_ended = !sysread $output, $complaints, 4096, length $complaints }
+    else { $is_short = read_free_bytes() < $reserve }
+  }
+  kill 'KILL', $child if !$has_ended;
+  my $has_succeeded = close $output;
+  undef $child;
+  return if $has_succeeded;
+  refuse_for_space($what) if $is_short || $complaints =~ /No space left|quota exceeded|Write (failed|error)/;
+  refuse('conflict', "$failure, because the entry $1 leads out of the directory.")
+    if $complaints =~ /^(.*?): (Path contains '\.\.'|Cannot extract through symlink)/m;
+  refuse('conflict', "$failure, because the archive has a password.") if $complaints =~ /passphrase|is encrypted/i;
+  refuse('conflict', "$failure, because the file is not an archive.") if $complaints =~ /Unrecognized archive|mtree spec/;
+  my ($first) = $complaints =~ /\A(?:bsdtar: |cp: )?(.+)/;
+  refuse('conflict', "$failure: " . ($first // 'the program was killed') =~ s{\Q$root\E/}{}gr);
+}
+
+sub assert_bsdtar { -x $BSDTAR or refuse('unavailable', 'Archives need the package libarchive-tools, which is not installed.') }
+
+sub is_utf8 { $_[0] =~ s/$MULTIBYTE//gr !~ /[\x80-\xff]/ }
+
+# Programs read a backslash in a ZIP archive as a slash, and "c:" as a drive.
+sub assert_zip_name {
+  my $name = name_of($_[0]);
+  refuse('conflict', 'A ZIP archive cannot hold the name ' . shown($_[0]) . '. Use .tar.gz.') if !is_utf8($name) || $name =~ /\\|\A[a-z]:/i;
+}
+
+sub perform_pack {
+  assert_bsdtar();
+  my ($archive, @sources) = (resolve_entry($order{to}), resolve_selection());
+  my $is_zip = $archive =~ /\.zip\z/i;
+  # Windows cannot open a ZIP archive whose names begin with "./".
+  my @format = $is_zip ? ('--format=zip', '-s', ',^\./,,S') : qw(--format=gnutar --gzip);
+  $is_zip || $archive =~ /\.(tar\.gz|tgz)\z/i or refuse('conflict', 'The name of the archive must end in .zip or .tar.gz.');
+  my $base = parent_of($sources[0]);
+  $base = parent_of($base) while grep { !is_within(parent_of($_), $base) } @sources;
+  assert_absent($archive);
+  await_confirmation();
+  walk(\&assert_zip_name, @sources) if $is_zip;
+  make_directories(parent_of($archive));
+  my $work = make_work_directory(parent_of($archive));
+  # Without "./", bsdtar would read a name that begins with "@" as another archive.
+  my @names = map { '.' . substr $_, length $base } @sources;
+  my @options = (@format, '--exclude', '.directorate-unfinished-*', '-C', $base);
+  run_writer(shown($archive), 'Nothing was packed', $BSDTAR, '-cf', "$work/archive", @options, @names);
+  # An archive of a site holds its passwords, so visitors cannot download it until the owner changes its mode.
+  chmod 0600, "$work/archive";
+  place_new("$work/archive", $archive);
+  return '';
+}
+
+# Windows writes names in a DOS code page without saying which. 850 covers the languages of western Europe.
+sub has_dos_names {
+  my ($archive) = @_;
+  my $file = open_regular_file($archive);
+  sysread $file, my $magic, 2;
+  sysseek $file, -2**17, 2;
+  sysread $file, my $end, 2**17;
+  my ($system) = $end =~ /.*PK\x01\x02.(.)/s;
+  return 0 if $magic ne 'PK' || ($system // $ZIP_FROM_UNIX) eq $ZIP_FROM_UNIX;
+  my $names = read_output($BSDTAR, '-tf', $archive) =~ s/\\([23][0-7]{2})/chr oct $1/ger;
+  return !is_utf8($names);
+}
+
+sub leads_out {
+  my ($link, $target) = @_;
+  my $path = $target =~ m{\A/} ? '' : parent_of($link);
+  $path = $_ eq '..' ? parent_of($path) : "$path/$_" for grep { $_ ne '' && $_ ne '.' } split m{/}, $target;
+  return !is_within($path, $root);
+}
+
+# Checks all unpacked entries, and gives them modes with which the site works and nobody else can write.
+sub vet_entries {
+  my ($work, $directory) = @_;
+  walk(sub {
+    my ($path) = @_;
+    my ($mode, $name) = ((lstat $path)[2], substr $path, length($work) + 1);
+    return chmod $mode & 0755 | 0700 | ($mode & 044) >> 2, $path if -d _;
+    return chmod $mode & 0755 | 0400, $path if -f _;
+    -l _ or refuse('conflict', "$UNPACK_FAILED, because $name is a special file.");
+    refuse('conflict', "$UNPACK_FAILED, because the link $name leads out of the site.") if leads_out("$directory/$name", readlink $path);
+  }, map { "$work/$_" } read_names($work));
+}
+
+# Lists the renames that merge the unpacked entries into the directory.
+sub plan_merge {
+  my (@pending, @renames) = ([@_]);
+  while (my $pair = shift @pending) {
+    -w $pair->[1] or refuse('conflict', "$UNPACK_FAILED, because " . shown($pair->[1]) . ' is not writable.');
+    for my $name (sort { $a cmp $b } read_names($pair->[0])) {
+      my ($new, $old) = map { "$_/$name" } @$pair;
+      if (is_real_directory($new) && -d $old) { push @pending, [$new, resolve(shown($old))]; next }
+      push @renames, [$new, $old];
+      next if !lstat $old;
+      refuse('conflict', "$UNPACK_FAILED, because " . shown($old) . ' is a file on one side and a directory on the other.')
+        if -d _ || is_real_directory($new);
+      refuse('name-taken', "$UNPACK_FAILED, because " . shown($old) . ' already exists.') if $order{replacesFiles} ne 'true';
+    }
+  }
+  return @renames;
+}
+
+sub perform_unpack {
+  assert_bsdtar();
+  my ($archive, $directory) = map { resolve($order{$_}) } qw(path to);
+  -s open_regular_file($archive) or refuse('conflict', shown($archive) . ' is empty.');
+  await_confirmation();
+  my $existing = $directory;
+  $existing = parent_of($existing) until -d $existing;
+  # An entry "./" sets the mode of the directory into which it is unpacked, so that is not the private one.
+  my $work = make_work_directory($existing) . '/entries';
+  mkdir $work or fail('write to', $existing);
+  # With a passphrase, bsdtar fails instead of asking for one.
+  my @options = (qw(--passphrase none --exclude __MACOSX), has_dos_names($archive) ? '--options=zip:hdrcharset=CP850' : ());
+  run_writer('the contents of ' . shown($archive), $UNPACK_FAILED, $BSDTAR, '-xf', $archive, @options, '-C', $work);
+  chmod 0700, $work;
+  vet_entries($work, $directory);
+  make_directories($directory);
+  my @renames = plan_merge($work, $directory);
+  # A power cut must not replace a whole file with an empty one.
+  run_writer(shown($archive), $UNPACK_FAILED, 'sync', '--file-system', $work) if $order{replacesFiles} eq 'true';
+  rename $_->[0], $_->[1] or fail('finish unpacking at', $_->[1]) for @renames;
+  return '';
+}
