@@ -11,6 +11,8 @@ export function rememberCsrfToken(token: string | null): void {
   csrfToken = token;
 }
 
+export const readCsrfToken = (): string | null => csrfToken;
+
 let reads = new AbortController();
 
 /**

@@ -32,6 +32,7 @@ import { services } from './en/services.js';
 import { settings } from './en/settings.js';
 import { shared } from './en/shared.js';
 import { backups } from './en/backups.js';
+import { files } from './en/files.js';
 import { firewall } from './en/firewall.js';
 import { recovery } from './en/recovery.js';
 import { siteBackups } from './en/site-backups.js';
@@ -74,6 +75,7 @@ export const en = {
   ...siteLogs,
   ...uploads,
   ...siteShell,
+  ...files,
   ...dns,
   ...mail,
   ...mailboxes,

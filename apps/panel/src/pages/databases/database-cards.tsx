@@ -24,8 +24,8 @@ type Removed = Schemas['RemovedDatabaseView'];
 
 interface Asked {
   readonly what: 'dump' | 'import' | 'purge';
-  readonly id: string;
-  readonly name: string;
+  readonly siteId: string;
+  readonly database: Database | Removed;
 }
 
 const t = texts.databases;
@@ -63,9 +63,17 @@ const REMOVED_COLUMNS: readonly Column<Removed>[] = [
   { heading: t.size, cell: ({ sizeBytes }) => (sizeBytes === null ? null : space(sizeBytes)) },
 ];
 
-function DataDialog({ asked: { what, id, name }, onClose }: { asked: Asked; onClose: () => void }): ReactElement {
+function DataDialog({
+  asked: { what, siteId, database },
+  onClose,
+}: {
+  asked: Asked;
+  onClose: () => void;
+}): ReactElement {
   const trackOperation = useTrackOperation();
-  if (what !== 'purge') return <TransferDialog what={what} id={id} name={name} onClose={onClose} />;
+  if (what !== 'purge' && 'spec' in database)
+    return <TransferDialog what={what} siteId={siteId} database={database} onClose={onClose} />;
+  const { id, name } = database;
   const request = { params: { path: { id } }, body: { confirm: name } };
   return (
     <ConfirmDialog
@@ -89,7 +97,7 @@ export function DatabaseCards({ site }: { site: Site }): ReactElement {
     queryFn: () => answerOf(api.GET('/api/v1/removed-databases', { params: { query: { site: site.id } } })),
     refetchInterval: POLL_MS,
   }).data?.items;
-  const button = (what: Asked['what'], { id, name }: Database | Removed): ReactElement => (
+  const button = (what: Asked['what'], database: Database | Removed): ReactElement => (
     <ActionButton
       key={what}
       scope="sites:write"
@@ -97,8 +105,8 @@ export function DatabaseCards({ site }: { site: Site }): ReactElement {
       variant="link"
       size="sm"
       isDanger={what === 'purge'}
-      aria-label={`${t[what]} ${name}`}
-      onClick={() => setAsked({ what, id, name })}
+      aria-label={`${t[what]} ${database.name}`}
+      onClick={() => setAsked({ what, siteId: site.id, database })}
     >
       {t[what]}
     </ActionButton>

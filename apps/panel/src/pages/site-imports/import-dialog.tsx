@@ -7,6 +7,7 @@ import { texts } from '../../texts/index.js';
 import { Field } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
 import { Fact } from '../../ui/fact.js';
+import { ImportUpload } from '../../ui/files/import-upload.js';
 import { Loaded } from '../../ui/page.js';
 import { space } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
@@ -69,6 +70,10 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
   const plan = part === 'files' ? (examined.data?.plan ?? null) : null;
   const freeBytes = examined.data?.roomBytes ?? null;
   const isFitting = plan === null || (plan.from !== null && (freeBytes === null || plan.bytes <= freeBytes));
+  const choose = (name: string): void => {
+    setSource(name);
+    setFrom('');
+  };
   const send = () => {
     const ofBackup = { params: { path: { id } }, body: { source } };
     if (part === 'cpanel') return answerOf(api.POST('/api/v1/sites/{id}/import/cpanel', ofBackup));
@@ -102,10 +107,7 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
                 id={control}
                 aria-describedby={describedBy}
                 value={source}
-                onChange={(_event, next) => {
-                  setSource(next);
-                  setFrom('');
-                }}
+                onChange={(_event, next) => choose(next)}
               >
                 <FormSelectOption value="" label={sources.length === 0 ? t.none : t.choose} isPlaceholder />
                 {sources.map(({ name, bytes }) => (
@@ -120,6 +122,13 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
           </Field>
         )}
       </Loaded>
+      <ImportUpload
+        nodeName={ready.data?.node}
+        onChange={(name) => {
+          choose(name);
+          if (name !== '') void ready.refetch();
+        }}
+      />
       <Checkbox
         id="import-account"
         label={t.account}

@@ -1,5 +1,6 @@
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import { FileManager } from './files/file-manager.js';
 import { ShellCard } from './shell/shell-card.js';
 import { UploadAccountsCard } from './uploads/upload-accounts-card.js';
 
@@ -7,6 +8,7 @@ import { UploadAccountsCard } from './uploads/upload-accounts-card.js';
 export function FilesTab({ site }: { site: Schemas['SiteView'] }): ReactElement {
   return (
     <>
+      <FileManager site={site} />
       <UploadAccountsCard site={site} />
       {site.spec.state !== 'archived' && <ShellCard site={site} />}
     </>

@@ -13,7 +13,7 @@ export const accountImports = {
     source: 'Source',
     sources: { backup: 'A full cPanel backup', server: 'A running server, by SSH' },
     backup: 'Backup',
-    backupHelp: (directory: string) => `Copy the backup to ${directory} on any one node, and it will appear here.`,
+    backupHelp: (directory: string) => `Upload the backup, or copy it to ${directory} on any one node.`,
     backupOption: (name: string, node: string) => `${name} (on ${node})`,
     choose: 'Choose …',
     refresh: 'Refresh',

@@ -8,7 +8,7 @@ export const siteImports = {
     about:
       'Import from another panel’s backup or directory. Visitors see the current pages until the import is complete.',
     where: (folder: string, node: string) =>
-      `Copy directories and tar files to ${folder} on ${node}, and they will appear here.`,
+      `Upload an archive, or copy an archive or a directory to ${folder} on ${node}.`,
     none: 'There is nothing to import yet.',
     again: 'Refresh',
     source: 'Source',

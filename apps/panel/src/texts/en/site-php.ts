@@ -112,7 +112,8 @@ export const sitePhp = {
     about:
       "WordPress replaces the site's pages, which are kept next to it. It needs an empty database of this site. The page cache is turned on.",
     source: 'WordPress archive',
-    sourceHelp: 'Copy the tar archive from wordpress.org into /srv/imports on one app server.',
+    sourceHelp:
+      'Download it from wordpress.org, and upload it here once. It stays in the import directory of an app server.',
     adminEmail: 'Mail address of the WordPress admin',
     database: 'Database name',
     databaseUser: 'Database user',

@@ -10,6 +10,7 @@ import { Choice } from '../../../ui/dialogs/choices.js';
 import { TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
 import { PemField } from '../../../ui/dialogs/pem-field.js';
+import { ImportUpload } from '../../../ui/files/import-upload.js';
 import { Loaded } from '../../../ui/page.js';
 
 const t = texts.accountImports;
@@ -102,14 +103,23 @@ export function SourceDialog({ onClose }: { onClose: () => void }): ReactElement
             );
             const help = t.backupHelp(nodes[0]?.directory ?? '/srv/imports');
             return (
-              <Choice
-                label={t.backup}
-                help={help}
-                pointer="/backup"
-                value={backup}
-                options={[['', t.choose], ...new Map(found)]}
-                onChange={setBackup}
-              />
+              <>
+                <Choice
+                  label={t.backup}
+                  help={help}
+                  pointer="/backup"
+                  value={backup}
+                  options={[['', t.choose], ...new Map(found)]}
+                  onChange={setBackup}
+                />
+                <ImportUpload
+                  nodeName={nodes[0]?.node}
+                  onChange={(name) => {
+                    setBackup(name);
+                    if (name !== '') void sources.refetch();
+                  }}
+                />
+              </>
             );
           }}
         </Loaded>

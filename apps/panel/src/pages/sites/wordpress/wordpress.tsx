@@ -8,6 +8,7 @@ import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
 import { oneTimePassword } from '../../../ui/secret/one-time-password.js';
 import { SecretDialog } from '../../../ui/secret/secret-dialog.js';
 import { useToasts } from '../../../ui/toasts/toasts.js';
+import { ArchiveField } from './archive-field.js';
 
 const t = texts.wordpress;
 
@@ -37,14 +38,7 @@ interface WordpressFieldsProps {
 export function WordpressFields({ choice, onChange }: WordpressFieldsProps): ReactElement {
   return (
     <>
-      <TextField
-        label={t.source}
-        help={t.sourceHelp}
-        pointer="/source"
-        value={choice.source}
-        onChange={(source) => onChange({ ...choice, source })}
-        isRequired
-      />
+      <ArchiveField value={choice.source} onChange={(source) => onChange({ ...choice, source })} />
       <TextField
         label={t.adminEmail}
         pointer="/adminEmail"

@@ -1,0 +1,65 @@
+import { ApiProblem, problemFrom } from '#libs/api-client/browser';
+import { texts } from '../texts/index.js';
+import { readCsrfToken } from './client.js';
+
+export interface UploadOptions {
+  /** The ETag of the file to replace, or `*`. Without it, the file must be new. */
+  readonly replaces?: string | undefined;
+  readonly signal?: AbortSignal;
+  readonly onProgress?: (sentBytes: number) => void;
+}
+
+/** A browser shows a refusal only after it has sent the whole file, so a larger one is announced first. */
+const UNANNOUNCED_BYTES = 4 * 2 ** 20;
+
+export const siteFileUrl = (siteId: string, path: string): string =>
+  `${'/api/v1/sites/{id}/files/content'.replace('{id}', siteId)}?path=${encodeURIComponent(path)}`;
+
+export const importFileUrl = (nodeId: string, name: string): string =>
+  `${'/api/v1/nodes/{id}/import-files/content'.replace('{id}', nodeId)}?path=${encodeURIComponent(name)}`;
+
+/** Uploads a file, and returns its ETag. It waits while the user is over the rate limit. */
+export async function uploadFile(url: string, contents: Blob, options: UploadOptions): Promise<string | null> {
+  if (contents.size > UNANNOUNCED_BYTES) await putPatiently(`${url}&checkBytes=${contents.size}`, null, options);
+  return putPatiently(url, contents, options);
+}
+
+async function putPatiently(url: string, contents: Blob | null, options: UploadOptions): Promise<string | null> {
+  for (;;) {
+    const request = await put(url, contents, options);
+    if (request.status === 204) return request.getResponseHeader('etag');
+    if (request.status !== 429) throw problemFrom(request.status, request.response);
+    const seconds = Number(request.getResponseHeader('retry-after')) || 1;
+    await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
+  }
+}
+
+/** `fetch` does not report the progress of an upload. */
+function put(url: string, contents: Blob | null, options: UploadOptions): Promise<XMLHttpRequest> {
+  const { replaces, signal, onProgress } = options;
+  return new Promise((resolve, reject) => {
+    signal?.throwIfAborted();
+    const request = new XMLHttpRequest();
+    const abort = (): void => request.abort();
+    signal?.addEventListener('abort', abort);
+    request.open('PUT', url);
+    request.responseType = 'json';
+    request.setRequestHeader('x-csrf-token', readCsrfToken() ?? '');
+    if (replaces !== undefined) request.setRequestHeader('if-match', replaces);
+    request.upload.addEventListener('progress', ({ loaded }) => onProgress?.(loaded));
+    request.addEventListener('loadend', () => {
+      signal?.removeEventListener('abort', abort);
+      if (request.status === 0) reject(describeProblem(texts.files.interrupted));
+      else resolve(request);
+    });
+    request.send(contents);
+  });
+}
+
+/** Makes an error that the panel has found look like a refusal, and not like a lost connection. */
+export const describeProblem = (message: string): ApiProblem =>
+  new ApiProblem(400, 'invalid-input', message, undefined, [], undefined);
+
+export function startDownload(url: string): void {
+  Object.assign(document.createElement('a'), { href: url, download: '' }).click();
+}
