@@ -32,6 +32,7 @@ import { addPolicies } from './commands/load-balancing/policies.js';
 import { addRealServers } from './commands/load-balancing/real-servers.js';
 import { addRolling } from './commands/redundancy/rolling.js';
 import { addDatabases } from './commands/databases/databases.js';
+import { addFiles } from './commands/sites/files/files.js';
 import { addDns } from './commands/dns/dns.js';
 import { addFormerPlaces } from './commands/former-places.js';
 import { addMail } from './commands/mail/mail.js';
@@ -136,6 +137,7 @@ export function buildCli(world: CliWorld): Command {
 
   program.commandsGroup('Web hosting:');
   const sites = addSites(program, sessionOf, world.prompt);
+  addFiles(program, sessionOf);
   addDatabases(program, sessionOf, world.prompt);
   addMail(program, sessionOf, world.prompt);
   addDns(program, sessionOf, world.prompt);

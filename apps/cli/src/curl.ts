@@ -1,4 +1,4 @@
-import { parseEndpoint } from '#libs/api-client';
+import { isUpload, parseEndpoint } from '#libs/api-client';
 
 /** Thrown when `--curl` has printed a modifying request instead of sending it. */
 export class NotSent extends Error {
@@ -16,7 +16,7 @@ const HEADERS = ['accept', 'content-type', 'if-match', 'idempotency-key', 'prefe
 
 /** Prints a request as a curl command. Throws `NotSent` if the request would change something. */
 export async function showCurl(request: Request, place: CurlPlace, print: (text: string) => void): Promise<void> {
-  const body = request.body === null ? null : await request.clone().text();
+  const body = request.body === null || isUpload(request) ? null : await request.clone().text();
   print(curlOf(request, body, place));
   const isDryRun = new URL(request.url).searchParams.get('dryRun') === 'true';
   if (request.method !== 'GET' && !isDryRun) throw new NotSent();
@@ -37,6 +37,7 @@ export function curlOf(request: Request, body: string | null, { url, caFile }: C
     ...(request.headers.has('authorization') ? ['-H "Authorization: Bearer $DIRECTORATE_TOKEN"'] : []),
     ...headers,
     ...(body === null || body === '' ? [] : [`--data ${quoted(withoutSecrets(body))}`]),
+    ...(isUpload(request) ? ['--upload-file FILE'] : []),
     quoted(request.url),
   ];
   return words.join(' ');

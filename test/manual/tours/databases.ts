@@ -1,5 +1,5 @@
 import { type PageFixture, PASSWORD, TOLERATE_SLOW_NODES } from '../fixture.js';
-import { OUTSIDE, startServer, startSshServer } from '../outside.js';
+import { OUTSIDE, startServer } from '../outside.js';
 
 const EXTERNAL_SERVER = `mariadb-install-db --no-defaults --user=mysql --datadir=/run/directorate-db/data --skip-test-db
   echo "CREATE USER admin IDENTIFIED BY '${PASSWORD}';
@@ -19,18 +19,10 @@ export const DATABASES: PageFixture = {
       before: `directorate databases users remove shop shop_wp --wait; ${REMOVE_DATABASE}`,
       shows: /shop_wp/,
     },
-    'directorate databases dump': { before: 'directorate databases add shop shop_wp --wait' },
-    'scp ': {
-      before: async (hosts) => {
-        await hosts.mustRun('db-1', startSshServer('db-1'));
-        await hosts.mustRun(
-          hosts.manager,
-          `echo '${hosts.addressOf('db-1')} db-1' >>/etc/hosts
-          ssh-keygen -q -t ed25519 -N '' -f ~/.ssh/id_ed25519; cp ~/.ssh/id_ed25519.pub ~/.ssh/authorized_keys
-          echo 'CREATE TABLE posts (title text);' | gzip >old.sql.gz`,
-        );
-      },
+    'directorate databases import shop shop_wp ./': {
+      before: `directorate databases add shop shop_wp --wait; echo 'CREATE OR REPLACE TABLE posts (title text);' | gzip >old.sql.gz`,
     },
+    'directorate files imports upload': { before: 'zgrep -q posts new.sql.gz' },
     'directorate databases services list': { isRepeated: true, shows: /^(?=.*\bdb-2\b).* up\b/m },
     'directorate databases services update main --node db-2': { before: (hosts) => hosts.powerOff('db-1') },
     'directorate databases services add hosted': { before: (hosts) => hosts.mustRun(OUTSIDE, EXTERNAL_SERVER) },

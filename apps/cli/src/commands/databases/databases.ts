@@ -7,8 +7,6 @@ import {
   changeQuery,
   idempotent,
   reportChange,
-  WAIT_OPTION,
-  type ChangeAnswer,
   type ChangeOptions,
   type ControlledOptions,
 } from '../../change.js';
@@ -16,31 +14,19 @@ import type { SessionOf } from '../../cli.js';
 import { fieldColumns, STATUS_COLUMNS } from '../../kinds/field-columns.js';
 import { fieldFlags } from '../../kinds/field-flags.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
-import { KindRequests } from '../../kinds/kind-requests.js';
 import { sizeText } from '../../output/sizes.js';
-import { type Column, safeText } from '../../output/table.js';
+import type { Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import type { Session } from '../../session.js';
 import { addOpenDatabase } from '../web-tools/web-tools.js';
 import { addDatabaseServiceVerbs } from './database-services.js';
+import { addDumps } from './dumps.js';
 
 type Database = Schemas['DatabaseView'];
 type User = Schemas['DatabaseUserView'];
 type Removed = Schemas['RemovedDatabaseView'];
 
-/** The results of the operations that dump and import. */
-interface Transferred {
-  readonly file?: string;
-  readonly previousDump?: string | null;
-  readonly notes?: readonly string[];
-}
-
 const [database, user] = [kindOf('database'), kindOf('database-user')];
-
-const USER_OPTION = [
-  '--database-user <name>',
-  'log in as this user, and use the directory "dumps" of the site instead; a grant needs this',
-] as const;
 
 const DATABASE_COLUMNS: readonly Column<Database>[] = [
   ...fieldColumns(database),
@@ -78,7 +64,7 @@ export function addDatabaseVerbs(databases: Command, sessionOf: SessionOf, promp
     help: { remove: 'remove databases; their data is kept until it is purged' },
   });
   addOpenDatabase(databases, sessionOf);
-  addTransfers(databases, sessionOf, prompt);
+  addDumps(databases, sessionOf, prompt);
   addRemoved(databases, sessionOf);
 }
 
@@ -88,45 +74,6 @@ export function addDatabaseUserVerbs(users: Command, sessionOf: SessionOf, promp
     columns: [...fieldColumns(user), ...STATUS_COLUMNS],
     flags: fieldFlags(user, prompt),
   });
-}
-
-function addTransfers(databases: Command, sessionOf: SessionOf, prompt: Prompt): void {
-  const transfer = async (command: Command, site: string, name: string, file: string | null): Promise<void> => {
-    const session = sessionOf(command);
-    const params = { path: { id: await new KindRequests(session, database, site).findId(name) }, header: idempotent() };
-    const { databaseUser, ...options } = command.opts<ChangeOptions & { databaseUser?: string }>();
-    const send = async (): Promise<ChangeAnswer> => {
-      const { api } = session;
-      if (databaseUser === undefined) {
-        if (file === null) return unwrap(await api.POST('/api/v1/databases/{id}/dump', { params })).body;
-        return unwrap(await api.POST('/api/v1/databases/{id}/import', { params, body: { file } })).body;
-      }
-      const body = { user: databaseUser, password: await prompt.secret(`Password of ${databaseUser}: `) };
-      if (file === null) return unwrap(await api.POST('/api/v1/databases/{id}/site-dumps', { params, body })).body;
-      const request = { params, body: { ...body, file } };
-      return unwrap(await api.POST('/api/v1/databases/{id}/site-dumps/import', request)).body;
-    };
-    const operation = await reportChange(session, await send(), options);
-    const { file: dump, previousDump, notes = [] } = (operation?.result ?? {}) as Transferred;
-    if (dump !== undefined) session.printer.note(safeText(`The dump is in ${dump}.`));
-    for (const note of notes) session.printer.note(safeText(note));
-    if (typeof previousDump === 'string')
-      session.printer.note(safeText(`The previous contents are in ${previousDump}.`));
-  };
-  databases
-    .command('dump <site> <name>')
-    .description('write a dump into the import directory of the node that serves the database')
-    .option(...USER_OPTION)
-    .option(...WAIT_OPTION)
-    .action((site: string, name: string, _options: unknown, command: Command) => transfer(command, site, name, null));
-  databases
-    .command('import <site> <name> <file>')
-    .description('load a .sql or .sql.gz file from the import directory of the node that serves the database')
-    .option(...USER_OPTION)
-    .option(...WAIT_OPTION)
-    .action((site: string, name: string, file: string, _options: unknown, command: Command) =>
-      transfer(command, site, name, file),
-    );
 }
 
 function addRemoved(databases: Command, sessionOf: SessionOf): void {

@@ -1,3 +1,5 @@
+import { stat } from 'node:fs/promises';
+import { basename } from 'node:path';
 import type { Command } from 'commander';
 import { type Schemas, unwrap } from '#libs/api-client';
 import { DomainError } from '#libs/errors';
@@ -8,6 +10,7 @@ import { EXIT, OperationFailed, UsageError } from '../../exit-codes.js';
 import { idOf, listAll, type ListQuery } from '../../lookup.js';
 import type { Prompt } from '../../prompt.js';
 import type { Session } from '../../session.js';
+import { isLocalPath, uploadSource } from '../sites/files/transfers.js';
 import {
   type ChoiceOptions,
   parseServer,
@@ -118,7 +121,7 @@ async function importAccounts(
     await session.api.POST('/api/v1/account-imports/sources', { params: { header: idempotent() } }),
   );
   const nodes = body.nodes.filter(({ node }) => node === (options.node ?? node));
-  const present = nodes.flatMap(({ node, sources }) => sources.map((source): Backup => ({ ...source, node })));
+  let present = nodes.flatMap(({ node, sources }) => sources.map((source): Backup => ({ ...source, node })));
   const backups = present.filter(({ name, kind }) => (kind === 'archive' ? BACKUP_FILE : BACKUP_DIRECTORY).test(name));
   const place = `Copy backups to ${nodes[0]?.directory ?? 'the import directory'} on any one node.`;
   if (paths.length === 0 && options.all !== true) {
@@ -130,8 +133,20 @@ async function importAccounts(
     session.printer.note(place);
     return;
   }
-  // A path is what the shell completes. Of several backups of one account, the newest must come last.
-  const named = paths.map((path) => path.replace(/\/+$/, '').replace(/.*\//s, ''));
+  const named: string[] = [];
+  for (const path of paths) {
+    // A path may also be what the shell has completed in the import directory.
+    const copies = present.filter(({ name }) => name === basename(path));
+    const local = isLocalPath(path) ? await stat(path).catch(() => null) : null;
+    const node = (copies[0] ?? nodes[0])?.node;
+    if (local?.isFile() === true && node !== undefined && !copies.some(({ bytes }) => bytes === local.size)) {
+      const name = await uploadSource(session, path, node, options);
+      const uploaded: Backup = { name, node, kind: 'archive', bytes: local.size, changedAt: new Date().toISOString() };
+      present = [...present.filter((one) => one.name !== name), uploaded];
+      named.push(name);
+    } else named.push(basename(path));
+  }
+  // Of several backups of one account, the newest must come last.
   const names =
     options.all === true
       ? backups.toSorted((one, other) => one.changedAt.localeCompare(other.changedAt)).map(({ name }) => name)

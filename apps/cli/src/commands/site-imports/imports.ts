@@ -5,6 +5,7 @@ import type { SessionOf } from '../../cli.js';
 import { sizeText } from '../../output/sizes.js';
 import type { Column } from '../../output/table.js';
 import type { Session } from '../../session.js';
+import { isLocalPath, uploadSource } from '../sites/files/transfers.js';
 import { siteOf } from '../sites/lookup/find-site.js';
 import { findMailService } from '../mail/mail-services.js';
 import { importMail } from '../mail/mail.js';
@@ -46,10 +47,11 @@ export function addImports(noun: Command, sessionOf: SessionOf): void {
         cpanel: true,
       }),
     )
-    .action(async (name: string, source: string | undefined, options: ImportOptions, command: Command) => {
+    .action(async (name: string, named: string | undefined, options: ImportOptions, command: Command) => {
       const session = sessionOf(command);
       const { id } = (await siteOf(session, name)).body;
       const params = { path: { id }, header: idempotent() };
+      const source = named === undefined ? named : await provideSource(session, id, named, options);
       const { from, dryRun } = options;
       const pages = from === undefined ? {} : { from };
       if (source === undefined || dryRun === true) {
@@ -74,6 +76,13 @@ export function addImports(noun: Command, sessionOf: SessionOf): void {
         session.printer.note('The mail was skipped, because the cluster has no mail service.');
       else await importMail(session, id, source);
     });
+}
+
+/** Uploads a source that is on this computer to the node that will import it. Returns its name there. */
+async function provideSource(session: Session, id: string, source: string, options: ChangeOptions): Promise<string> {
+  if (!isLocalPath(source)) return source;
+  const answer = await session.api.POST('/api/v1/sites/{id}/import/examine', { params: { path: { id } }, body: {} });
+  return uploadSource(session, source, unwrap(answer).body.node, options);
 }
 
 /** Always waits, because the pages must not be served before their data is there. WordPress would offer its installer. */
@@ -104,7 +113,7 @@ function printExamination({ printer }: Session, site: string, examination: Schem
   const { node, folder, sources, plan, roomBytes } = examination;
   if (plan === null) {
     printer.table(examination, sources, SOURCES);
-    printer.note(`To import a directory or tar file, first copy it to ${folder} on ${node}.`);
+    printer.note(`Name an archive on this computer, such as ./shop.tar.gz, or first copy it to ${folder} on ${node}.`);
     return;
   }
   printer.table(examination, plan.leftOut, LEFT_OUT);

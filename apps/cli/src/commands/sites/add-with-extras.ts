@@ -4,7 +4,7 @@ import { type NewSiteBody, planSiteWithExtras, type SiteExtras } from '#libs/kin
 import { controlledQuery, type ControlledOptions, idempotent, reportChange } from '../../change.js';
 import { UsageError } from '../../exit-codes.js';
 import type { Session } from '../../session.js';
-import { cacheChoiceOf, generatePassword, installWordpress } from './wordpress/wordpress.js';
+import { cacheChoiceOf, generatePassword, installWordpress, provideArchive } from './wordpress/wordpress.js';
 import { listPublicAddresses } from './site-addresses.js';
 
 export interface WordpressOptions {
@@ -22,12 +22,14 @@ export async function addSiteWithExtras(
   options: ControlledOptions & WordpressOptions,
 ): Promise<void> {
   const { api, printer } = session;
-  const { withWordpress: source, adminEmail = '' } = options;
-  if (source !== undefined && !adminEmail.includes('@'))
+  const { withWordpress: archive, adminEmail = '' } = options;
+  if (archive !== undefined && !adminEmail.includes('@'))
     throw new UsageError('--with-wordpress needs --admin-email with a mail address.');
   const trial = { header: idempotent(), query: { ...controlledQuery(options), dryRun: true } };
   const site = unwrap(await api.POST('/api/v1/sites', { params: trial, body })).body.object;
   if (site === null) throw new Error('The API did not return the new site');
+  const isNeeded = archive !== undefined && options.dryRun !== true;
+  const source = isNeeded ? await provideArchive(session, archive, options) : archive;
   const { changeSet, database, uploadAccount } = planSiteWithExtras(body, site.name, extras, generatePassword);
   const params = { header: idempotent(), query: controlledQuery(options) };
   const answer = unwrap(await api.POST('/api/v1/change-sets/apply', { params, body: changeSet })).body;

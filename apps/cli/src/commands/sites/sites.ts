@@ -96,7 +96,7 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
     .option('--with-upload-account', 'also create an SFTP account, and show the password once')
     .option(
       '--with-wordpress <archive>',
-      "also create a database, and install WordPress from an app server's import directory",
+      'also create a database, and install WordPress from a path such as ./wordpress.zip, or from the import directory',
     )
     .option('--admin-email <address>', 'mail address of the admin of WordPress');
   withSiteFlags(add).action(async (domains: string[], options: SiteOptions, command: Command) => {

@@ -3,8 +3,10 @@ import type { Command } from 'commander';
 import { type Schemas, unwrap } from '#libs/api-client';
 import { asChange, changeQuery, idempotent, reportChange, type ChangeOptions } from '../../../change.js';
 import type { SessionOf } from '../../../cli.js';
+import { UsageError } from '../../../exit-codes.js';
 import type { Prompt } from '../../../prompt.js';
 import type { Session } from '../../../session.js';
+import { isLocalPath, uploadSource } from '../files/transfers.js';
 import { siteOf } from '../lookup/find-site.js';
 
 const PASSWORD_BYTES = 18;
@@ -18,6 +20,15 @@ export const generatePassword = (): string => randomBytes(PASSWORD_BYTES).toStri
 /** The default is left out, because an earlier manager would refuse the field. */
 export const cacheChoiceOf = (pageCache: boolean | undefined): Pick<Installation, 'usesPageCache'> =>
   pageCache === false ? { usesPageCache: false } : {};
+
+/** Uploads the archive to an app server if it is on this computer. Returns its name in the import directory. */
+export async function provideArchive(session: Session, source: string, options: ChangeOptions): Promise<string> {
+  if (!isLocalPath(source)) return source;
+  const { items } = unwrap(await session.api.GET('/api/v1/nodes', { params: { query: { role: 'app-server' } } })).body;
+  const node = items.find(({ status }) => status.state === 'up') ?? items[0];
+  if (node === undefined) throw new UsageError('WordPress needs a node with the role app-server.');
+  return uploadSource(session, source, node.name, options);
+}
 
 /** Starts the installation, and prints the password that it generates for the admin of WordPress. */
 export async function installWordpress(
@@ -40,7 +51,9 @@ export async function installWordpress(
 /** Adds `sites install-wordpress`. */
 export function addWordpress(noun: Command, sessionOf: SessionOf, prompt: Prompt): void {
   asChange(noun.command('install-wordpress <site> <archive>'))
-    .description("install WordPress from an app server's import directory; asks for the database password")
+    .description(
+      'install WordPress from a path such as ./wordpress.zip, or from the import directory; asks for the database password',
+    )
     .requiredOption('--database <name>', 'an empty database of the site')
     .option('--database-user <name>', 'its user (default: the name of the database)')
     .requiredOption('--admin-email <address>', 'mail address of the admin of WordPress')
@@ -50,13 +63,14 @@ export function addWordpress(noun: Command, sessionOf: SessionOf, prompt: Prompt
     .action(
       async (
         name: string,
-        source: string,
+        archive: string,
         { wait = false, dryRun = false, pageCache, ...fields }: InstallOptions,
         command: Command,
       ) => {
         const session = sessionOf(command);
         const { id } = (await siteOf(session, name)).body;
         const databasePassword = await prompt.secret('Database password: ');
+        const source = await provideArchive(session, archive, { dryRun });
         const installation = { ...fields, ...cacheChoiceOf(pageCache), source, databasePassword };
         await installWordpress(session, id, installation, { wait, dryRun });
       },

@@ -1,0 +1,94 @@
+import { createReadStream, createWriteStream } from 'node:fs';
+import { lstat, rename, rm, stat } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { Readable } from 'node:stream';
+import { pipeline } from 'node:stream/promises';
+import { toPlainFileName, unwrap } from '#libs/api-client';
+import { FILE_LIMITS } from '#libs/contracts';
+import { DomainError, messageOf } from '#libs/errors';
+import type { ChangeOptions } from '../../../change.js';
+import { UsageError } from '../../../exit-codes.js';
+import { sizeText } from '../../../output/sizes.js';
+import { safeText } from '../../../output/table.js';
+import type { Session } from '../../../session.js';
+import { nodeIdOf } from '../../nodes/nodes.js';
+
+export const SITE_FILE = '/api/v1/sites/{id}/files/content';
+export const IMPORT_FILE = '/api/v1/nodes/{id}/import-files/content';
+
+export interface RemoteFile {
+  readonly route: typeof SITE_FILE | typeof IMPORT_FILE;
+  /** The site or the node. */
+  readonly id: string;
+  readonly path: string;
+}
+
+const CHUNK_BYTES = 2 ** 20;
+
+/** A source that is already in the cluster has a plain name, so a slash marks a file on this computer. */
+export const isLocalPath = (source: string): boolean => source.includes('/');
+
+export async function uploadFile(
+  session: Session,
+  local: string,
+  remote: RemoteFile,
+  replaces: boolean,
+): Promise<void> {
+  const found = await stat(local).catch((error: unknown) => {
+    throw new UsageError(`The file ${local} cannot be read: ${messageOf(error)}`);
+  });
+  if (!found.isFile()) throw new UsageError(`${local} is not a file. Pack a directory, and upload the archive.`);
+  const { route, id, path } = remote;
+  const contents = createReadStream(local, { highWaterMark: CHUNK_BYTES, end: Math.max(0, found.size - 1) });
+  const request = {
+    params: { path: { id }, query: { path }, header: replaces ? { 'If-Match': '*' } : {} },
+    headers: { 'content-type': 'application/octet-stream', 'content-length': found.size },
+    body: local,
+    bodySerializer: () => Readable.toWeb(contents, { strategy: { highWaterMark: 1 } }),
+    duplex: 'half',
+  } as const;
+  unwrap(await session.withTimeout(FILE_LIMITS.workMs).PUT(route, request));
+  session.printer.note(safeText(`Uploaded ${path} (${sizeText(found.size)}).`));
+}
+
+/** `to` is a file, a directory, or `-` for standard output. A file appears only when it is complete. */
+export async function downloadFile(session: Session, remote: RemoteFile, to: string, replaces: boolean): Promise<void> {
+  const { route, id, path } = remote;
+  const target = (await stat(to).catch(() => null))?.isDirectory() === true ? join(to, basename(path)) : to;
+  const existing = to === '-' ? null : await lstat(target).catch(() => null);
+  if (existing !== null && !(replaces && existing.isFile())) throw new UsageError(`${target} already exists.`);
+  const request = { params: { path: { id }, query: { path } }, parseAs: 'stream' } as const;
+  const answer = await session.withTimeout(FILE_LIMITS.workMs).GET(route, request);
+  unwrap(answer);
+  const contents = (answer.response.body ?? []) as AsyncIterable<Uint8Array>;
+  if (to === '-') {
+    for await (const chunk of contents) {
+      if (!session.printer.isRead) break;
+      await session.printer.relay('stdout', Buffer.from(chunk));
+    }
+    return;
+  }
+  const unfinished = `${target}.part-${process.pid}`;
+  try {
+    await pipeline(contents, createWriteStream(unfinished, { flags: 'wx', mode: 0o600, flush: true }));
+    await rename(unfinished, target);
+  } catch (error) {
+    await rm(unfinished, { force: true });
+    throw new DomainError('command-failed', `${path} was not downloaded: ${messageOf(error)}`);
+  }
+  session.printer.note(safeText(`Downloaded ${target}.`));
+}
+
+/** Uploads the source of an import into a node's import directory, and returns its name there. */
+export async function uploadSource(
+  session: Session,
+  local: string,
+  node: string,
+  { dryRun }: ChangeOptions,
+): Promise<string> {
+  if (dryRun === true)
+    throw new UsageError(`A dry run uploads nothing. Use "directorate files imports upload ${node} FILE" first.`);
+  const path = toPlainFileName(basename(local));
+  await uploadFile(session, local, { route: IMPORT_FILE, id: await nodeIdOf(session, node), path }, true);
+  return path;
+}
