@@ -25,6 +25,7 @@ import { forPeople, toResult } from './report.js';
 import { environment } from './environment.js';
 import { managerTakeover } from './roles/manager-takeover.js';
 import { roles } from './roles/roles.js';
+import { fileUpload } from './sites/file-upload.js';
 import { siteBatch } from './sites/site-batch.js';
 import { sites } from './sites/sites.js';
 import { smsIn } from './sms/sms-in.js';
@@ -53,6 +54,7 @@ const BENCHES: readonly Bench[] = [
   panelJobs,
   sites,
   siteBatch,
+  fileUpload,
   ...hostingBenches,
   backups,
   accountImport,

@@ -9,6 +9,7 @@ import { HostingCluster } from '../sites/hosting-cluster.js';
 import { mailAbuse } from '../mail/mail-abuse.js';
 import { mailClients } from '../mail/mail-clients.js';
 import { mailFailover } from '../mail/mail-failover.js';
+import { ownerJobs } from '../sites/owner-jobs/owner-jobs.js';
 import { pageCache } from '../sites/wordpress/page-cache.js';
 import { siteShell } from '../sites/shell/site-shell.js';
 import { siteIsolation } from '../sites/site-isolation.js';
@@ -39,4 +40,12 @@ export const hosting: Suite<HostingCluster> = {
   up: (place) => HostingCluster.up(place),
   traces: async ({ nodes }) => `${await nodes.traces()}\n${await nodes.stack.managerLog()}`,
   down: (cluster) => cluster.down(),
+};
+
+/** It has a cluster of its own, because the dashboard counts all sites. */
+export const hostingPanel: Suite<HostingCluster> = {
+  ...hosting,
+  name: 'hosting-panel',
+  covers: [...COVERS, 'apps/panel'],
+  scenarios: [ownerJobs],
 };

@@ -18,10 +18,10 @@ export class ClientBrowser {
     readonly page: Page,
   ) {}
 
-  static async open(cluster: ScenarioCluster): Promise<ClientBrowser> {
+  static async open(cluster: Pick<ScenarioCluster, 'client'>, flags: readonly string[] = []): Promise<ClientBrowser> {
     const dir = await mkdtemp(join(tmpdir(), 'client-browser-'));
     const program = join(dir, 'chromium');
-    const argv = cluster.client.argvInside([CHROMIUM]).map((word) => `'${word}'`);
+    const argv = cluster.client.argvInside([CHROMIUM, ...flags]).map((word) => `'${word}'`);
     await writeFile(program, `#!/bin/sh\nexec ${argv.join(' ')} "$@"\n`);
     await chmod(program, 0o755);
     const browser = await openBrowser(program);
