@@ -39,8 +39,9 @@ export function databasesFeature(context: FeatureContext, { backups }: Databases
       'database.guard-import': (order) => transfers.guard(order),
     },
     programs: () => part.programs(),
-    packages: ({ databaseServers = [] }) => ({
-      ...neededIf(databaseServers.length > 0, CLIENT),
+    packages: ({ databaseServers = [], databaseSockets = [] }) => ({
+      // App servers write and load the dumps of owners.
+      ...neededIf(databaseServers.length + databaseSockets.length > 0, CLIENT),
       ...neededIf(
         databaseServers.some(({ external }) => external === null),
         SERVER,
