@@ -377,7 +377,7 @@ describe('a site', () => {
     await page.getByText('Not served by node-2: its store does not answer').waitFor();
     await open('Nodes', 'Storage');
     await page.getByText('gets no response: 10.77.0.30 has not answered for 12 s').waitFor();
-    await page.getByText('Degraded', { exact: true }).waitFor();
+    await page.getByRole('heading', { name: /^main Works/ }).waitFor();
     hung.add('node-1');
     await tell();
     await page.getByRole('heading', { name: /^main Down/ }).waitFor();

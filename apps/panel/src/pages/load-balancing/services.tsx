@@ -11,12 +11,17 @@ import { ActionButton } from '../../ui/action-button.js';
 import { useUrlChoice } from '../../ui/url-parameter.js';
 import { Loaded, Nothing, Page } from '../../ui/page.js';
 import { ColumnTable } from '../../ui/table/column-table.js';
-import type { Column } from '../../ui/table/columns.js';
-import { spareColumn, worksColumn } from '../../ui/table/availability-columns.js';
+import { type Column, stateColumn } from '../../ui/table/columns.js';
 import { BalancingNotice, BalancingSwitch } from './director-settings/balancing-switch.js';
-import { WorksLabel } from '../../ui/availability.js';
+import { SpareLabel, WorksLabel } from '../../ui/availability.js';
 
 const t = texts.services;
+const WORST_FIRST = ['down', 'waiting', 'unknown', 'partial', 'degraded', 'starting', 'working', 'off'] as const;
+const STATE_NAMES = { ...texts.availability.states, degraded: texts.availability.hasFailedServers };
+
+/** A service that works despite a failed server is listed before those without any fault. */
+const stateOf = ({ status: { availability, state } }: Service): (typeof WORST_FIRST)[number] =>
+  availability.state === 'working' && state === 'degraded' ? state : availability.state;
 
 const COLUMNS: readonly Column<Service>[] = [
   {
@@ -30,15 +35,15 @@ const COLUMNS: readonly Column<Service>[] = [
   },
   { heading: t.key, value: ({ key }) => key },
   {
-    ...worksColumn(),
+    ...stateColumn(texts.common.state, WORST_FIRST, STATE_NAMES, stateOf),
+    isProse: true,
     cell: ({ status: { availability, state, reason } }) => (
-      <span title={reason}>
-        <WorksLabel state={availability.state} />{' '}
-        <span className="soft">{availability.reason || (state !== 'up' && reason)}</span>
-      </span>
+      <div title={reason}>
+        <WorksLabel state={availability.state} /> <SpareLabel availability={availability} />
+        <div className="soft">{availability.reason || (state !== 'up' && reason)}</div>
+      </div>
     ),
   },
-  spareColumn(),
   { heading: t.scheduler, value: ({ spec }) => spec.scheduler },
   {
     heading: texts.persistence.label,

@@ -9,6 +9,7 @@ export const availability = {
     unknown: 'Unknown',
     off: 'Off',
   },
+  hasFailedServers: 'Has failed servers',
   spare: 'Spare',
   spares: { ready: 'Has a spare', lost: 'Spare not ready', none: 'No spare', unknown: 'Spare unknown' },
 } as const;

@@ -11,7 +11,7 @@ export const dashboard = {
       `It is not known whether ${counted(count, noun)} would survive a failure.`,
     sparesReady: (count: number, all: number, noun: string) =>
       count === 0 || count === all
-        ? `${count === 0 ? 'No' : 'Every'} ${noun} has a spare for all of its parts.`
+        ? `Every ${noun} ${count === 0 ? 'depends on a part that has no spare' : 'would survive the failure of any node'}.`
         : `${count} of ${all} ${noun}s would survive the failure of any node.`,
     withSpare: (count: number) => `${count} with a spare`,
     toMap: 'Show the map',

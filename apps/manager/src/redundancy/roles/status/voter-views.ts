@@ -28,7 +28,7 @@ export function voterViews(snapshot: RolesSnapshot): VoterView[] {
 /** Says, as part of a sentence, what the roles do without a majority. */
 export const describeLoss = (snapshot: RolesSnapshot): string =>
   snapshot.section.hasFailsafe === true && !lacksWitness(snapshot)
-    ? 'no role can fail over, and a role stops unless all of its candidates reach its holder'
+    ? 'no role can fail over, and a service stops if its active node loses contact with a standby'
     : 'all writer roles stop';
 
 /** Lists the reasons why the arbiter survives fewer failures than it should. */

@@ -57,7 +57,7 @@ function Others({ title, all }: { title: string; all: readonly Affected[] }): Re
 }
 
 /** Lists the problems that need attention, most serious first. */
-export function AttentionList(): ReactElement {
+export function AttentionList({ isOutageShown }: { isOutageShown: boolean }): ReactElement | null {
   const services = useQuery(servicesQuery);
   const nodes = useQuery(nodesQuery);
   const alarms = useQuery(alarmsQuery);
@@ -71,6 +71,8 @@ export function AttentionList(): ReactElement {
   const isKnown = services.data !== undefined && nodes.data !== undefined;
   const [worst] = problems;
   const [shown, more] = useFirst(problems, SHOWN);
+  // The headline shows an outage before its alarm is raised, and must not be contradicted meanwhile.
+  if (isOutageShown && worst === undefined) return null;
   return (
     <Card isCompact className={`attention attention-${worst?.state ?? 'up'}`}>
       <CardTitle component="h2">{t.attention}</CardTitle>

@@ -17,7 +17,7 @@ import { ClusterTiles } from './cluster-tiles.js';
 import { ServingTiles } from './serving-tiles.js';
 import { VisitorsCard } from './visitors-card.js';
 
-/** The dashboard: first steps, what visitors get, problems that need attention, key figures, all services, and the cluster topology. */
+/** The dashboard: first steps, what visitors get, problems, key figures, all services, and the path of packets. */
 export function DashboardPage(): ReactElement {
   const sources = [
     useQuery(clusterQuery),
@@ -43,7 +43,7 @@ export function DashboardPage(): ReactElement {
         {!isWaiting && (!isFirstRun || hasNodes) && (
           <>
             <Loaded query={summary}>{(data) => <VisitorsCard summary={data} isOutdated={summary.isError} />}</Loaded>
-            <AttentionList />
+            <AttentionList isOutageShown={!['working', 'starting', 'off'].includes(summary.data?.state ?? 'off')} />
             <div className="tiles">
               {summary.isSuccess && <ServingTiles summary={summary.data} />}
               <ClusterTiles hasServices={hasServices} />

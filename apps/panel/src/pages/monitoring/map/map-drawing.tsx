@@ -80,7 +80,7 @@ function LaneRow({ lane, columns }: { lane: Lane; columns: readonly MapColumn[] 
   });
   const first = marks[0]?.index ?? 0;
   const line = { '--map-first': first, '--map-length': isLoose ? 0 : (marks.at(-1)?.index ?? 0) - first };
-  const isBroken = availability?.spare === 'lost' || marks.some(({ place }) => place.state === 'cut');
+  const isBroken = availability?.spare === 'lost';
   return (
     <li className="map-lane">
       <div>
