@@ -779,6 +779,7 @@ describe('a site', () => {
     await dialog.getByLabel('Create a database and its user').check();
     await dialog.getByLabel('Create an SFTP account').check();
     await dialog.getByLabel('Install WordPress').check();
+    await dialog.getByLabel('WordPress archive').fill('wordpress.tar.gz');
     await dialog.getByLabel('Mail address of the WordPress admin').fill('owner@wiki.example');
     await expectFit(page, 'new-site-wordpress');
     await button('Save').click();
@@ -919,6 +920,8 @@ describe('a site', () => {
     await openSiteTab(own, 'Databases');
     await own.getByRole('button', { name: 'Import orders' }).click();
     await own.getByRole('dialog').getByLabel(/^File/).fill('old.sql');
+    await own.getByRole('button', { name: 'More settings' }).click();
+    await own.getByRole('dialog').getByLabel('Database user').fill('orders');
     await own.getByLabel(/^Database password/).fill('a password');
     await own.getByRole('dialog').getByRole('button', { name: 'Import', exact: true }).click();
     await own.getByText('not a database user of this site').first().waitFor();

@@ -103,6 +103,7 @@ it("adds the site's first mailbox with three clicks on a phone, and says how to 
   await press('Save');
   const result = page.getByRole('dialog', { name: 'Connect to info@shop.example' });
   expect(await result.innerText()).toMatch(/mail\.hosting\.example[^]*993[^]*465/);
+  await result.getByRole('button', { name: 'Webmail for info@shop.example' }).waitFor();
   await expectFit(page, 'owner-mailbox');
   await result.locator('footer').getByRole('button').click();
   expect((await cluster.admin.get('/mailboxes')).body).toMatchObject({ items: [{ name: 'info@shop.example' }] });

@@ -29,7 +29,7 @@ export function ClientSettingsDialog({ address, domains, secrets = {}, onClose }
         <Fact term={t.outgoing}>{t.outgoingPorts}</Fact>
       </DescriptionList>
       <div>
-        <WebmailButton address={address} />
+        <WebmailButton address={address} variant="secondary" />
       </div>
     </>
   );

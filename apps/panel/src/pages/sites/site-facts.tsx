@@ -17,7 +17,13 @@ export function judgeHttps({ spec, status }: Site): Schemas['HttpsState'] | 'exp
 
 export function SiteHttps({ site }: { site: Site }): ReactElement {
   const state = judgeHttps(site);
-  return state === 'expired' ? <StateLabel state="down" text={t.expired} /> : <HttpsLabel state={state} />;
+  return state === 'expired' ? (
+    <StateLabel state="down" text={t.expired} />
+  ) : state === 'partial' ? (
+    <StateLabel state="degraded" text={t.partly} />
+  ) : (
+    <HttpsLabel state={state} />
+  );
 }
 
 export const describePhp = ({ spec }: Site): string =>

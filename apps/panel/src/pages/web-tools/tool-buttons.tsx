@@ -73,7 +73,13 @@ export function OpenDatabaseButton({ siteId, database: { id, name } }: OpenDatab
   );
 }
 
-export function WebmailButton({ address }: { address: string }): ReactElement {
+export function WebmailButton({
+  address,
+  variant = 'link',
+}: {
+  address: string;
+  variant?: 'link' | 'secondary';
+}): ReactElement {
   const { open, dialog } = useToolTab('webmail', async () => {
     const { url, obstacle } = (await answerOf(api.GET('/api/v1/web-tools'))).webmail;
     if (obstacle !== null) throw new Error(obstacle);
@@ -81,7 +87,7 @@ export function WebmailButton({ address }: { address: string }): ReactElement {
   });
   return (
     <>
-      <Button variant="link" size="sm" aria-label={t.webmailOf(address)} onClick={open}>
+      <Button variant={variant} size="sm" aria-label={t.webmailOf(address)} onClick={open}>
         {t.webmail.title}
       </Button>
       {dialog}

@@ -199,7 +199,7 @@ export const hosting = {
       `${director} requested the site like a visitor, and ${answering} of ${counted(nodes, 'node')} served it.`,
     serving: {
       serving: 'Serving',
-      suspended: 'Suspended',
+      suspended: 'Serving the notice',
       paused: 'Paused',
       failed: 'Not serving',
       waiting: 'Not ready yet',

@@ -5,7 +5,7 @@ export const siteLogs = {
     someMissing: 'Some entries cannot be read at the moment.',
     log: 'Log',
     all: 'All',
-    names: { access: 'Requests', error: 'Server errors', php: 'PHP errors' },
+    names: { access: 'Access', error: 'Web errors', php: 'PHP errors' },
     search: 'Search the logs',
     follow: 'Follow',
     lines: 'Log entries, newest first',

@@ -23,6 +23,7 @@ export const sitePage = {
     changeDomains: 'Change domains…',
     hosting: 'Hosting',
     https: 'HTTPS',
+    partly: 'Partly',
     expired: 'Expired',
     validUntil: (day: string) => `Valid until ${day}`,
     disk: 'Disk',

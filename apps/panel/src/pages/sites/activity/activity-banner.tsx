@@ -21,9 +21,8 @@ const isWorthShowing = ({ state, durationMs, notes }: Activity): boolean =>
   notes.length > 0 || (state !== 'succeeded' && durationMs >= BRIEF_MS);
 
 function Banners({ siteId, omitsBackups, items }: BannerProps & { items: readonly Activity[] }): ReactElement {
-  const [closedIds, setClosedIds] = useState(() =>
-    items.filter(({ state }) => state !== 'running').map(({ id }) => id),
-  );
+  const listFinishedIds = (): string[] => items.filter(({ state }) => state !== 'running').map(({ id }) => id);
+  const [closedIds, setClosedIds] = useState(listFinishedIds);
   const open = items.filter(
     (one) => isWorthShowing(one) && !closedIds.includes(one.id) && !(omitsBackups && one.kind.startsWith('backup.')),
   );
@@ -55,7 +54,7 @@ function Banners({ siteId, omitsBackups, items }: BannerProps & { items: readonl
           component="h2"
           variant={VARIANTS[finished.state]}
           title={nameActivity(finished)}
-          actionClose={<AlertActionCloseButton onClose={() => setClosedIds([...closedIds, finished.id])} />}
+          actionClose={<AlertActionCloseButton onClose={() => setClosedIds(listFinishedIds())} />}
         >
           <ActivityResult activity={finished} />
         </Alert>
@@ -66,6 +65,7 @@ function Banners({ siteId, omitsBackups, items }: BannerProps & { items: readonl
 
 /** Shows what is running for a site, and the result of what ends while the page is open. */
 export function ActivityBanner(props: BannerProps): ReactElement | null {
-  const items = useRecentActivity(props.siteId).data?.items;
-  return items === undefined ? null : <Banners {...props} items={items} />;
+  const { data, isFetchedAfterMount } = useRecentActivity(props.siteId);
+  // With the list from an earlier visit, everything that has ended since then would look new.
+  return data === undefined || !isFetchedAfterMount ? null : <Banners {...props} items={data.items} />;
 }
