@@ -355,7 +355,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     await serve(plain);
     const check = async (host: string, path = '/') =>
       (await get(host, path, false, { 'user-agent': 'directorate-check' })).status;
-    await expect.poll(() => check('192.0.2.1', HEALTH_PATH), SOON).toBe(200);
+    await expect.poll(() => check('192.0.2.1', HEALTH_PATH), { timeout: SOON }).toBe(200);
     expect([await check('192.0.2.1'), await check('[2001:db8::1]:80')]).toEqual([200, 200]);
     expect([await check('gone.example'), await check('192.0.2.1', '/a'), (await get('192.0.2.1')).status]).toEqual([
       404, 404, 404,

@@ -1,6 +1,6 @@
 import { domainToUnicode } from 'node:url';
 import { ApiProblem, type NamedObject, type Schemas } from '#libs/api-client';
-import { kindOf, type ListedKind } from '#libs/kinds';
+import { kindOf } from '#libs/kinds';
 import { KindRequests } from '../../kinds/kind-requests.js';
 import { megabytesText, sizeText } from '../../output/sizes.js';
 import { listAvailability, renderRows, type Row, withReason } from '../../output/summary.js';
@@ -42,7 +42,7 @@ export async function showSite(session: Session, site: Site): Promise<void> {
 function listStates({ spec, status }: Site): Row[] {
   if (spec.state !== 'active') return [['State', spec.state]];
   // An older manager sends no availability.
-  const { availability }: Partial<Site['status']> = status;
+  const { availability } = status as Partial<Site['status']>;
   if (availability === undefined) return [['State', withReason(status.state, status.reason)]];
   return [...listAvailability(availability), ['Detail', status.state === 'up' ? null : status.reason]];
 }
@@ -50,11 +50,11 @@ function listStates({ spec, status }: Site): Row[] {
 async function listBelongings(session: Session, site: string): Promise<Row[]> {
   const listRows = async <Item extends NamedObject>(
     label: string,
-    kind: ListedKind,
+    requests: KindRequests<Item>,
     describe: (item: Item) => string,
   ): Promise<Row[]> => {
     try {
-      const { items } = await new KindRequests<Item>(session, kind, site).list({});
+      const { items } = await requests.list({});
       return items.length === 0 ? [[label, 'none']] : items.map((item, at) => [at === 0 ? label : '', describe(item)]);
     } catch (error) {
       // A token that may read sites may lack the scope of this kind.
@@ -63,23 +63,27 @@ async function listBelongings(session: Session, site: string): Promise<Row[]> {
     }
   };
   const rows = await Promise.all([
-    listRows<Schemas['DatabaseView']>(
+    listRows(
       'Databases',
-      kindOf('database'),
+      new KindRequests<Schemas['DatabaseView']>(session, kindOf('database'), site),
       ({ name, spec, status }) =>
         `${name}: ${status.state}, ${describeUsage(status.sizeBytes, spec.quotaMegabytes * 2 ** 20)}`,
     ),
-    listRows<Schemas['UploadAccountView']>(
+    listRows(
       'SFTP',
-      kindOf('upload-account'),
+      new KindRequests<Schemas['UploadAccountView']>(session, kindOf('upload-account'), site),
       ({ status }) => `${status.login} at ${status.address}, port ${status.port}`,
     ),
-    listRows<Schemas['MailDomainView']>(
+    listRows(
       'Mail',
-      kindOf('mail-domain'),
+      new KindRequests<Schemas['MailDomainView']>(session, kindOf('mail-domain'), site),
       ({ name, status }) => `${name}: ${status.state}`,
     ),
-    listRows<Schemas['DnsZoneView']>('DNS', kindOf('dns-zone'), ({ name, status }) => `${name}: ${status.state}`),
+    listRows(
+      'DNS',
+      new KindRequests<Schemas['DnsZoneView']>(session, kindOf('dns-zone'), site),
+      ({ name, status }) => `${name}: ${status.state}`,
+    ),
   ]);
   return rows.flat();
 }
