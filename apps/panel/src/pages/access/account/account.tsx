@@ -28,19 +28,21 @@ export function AccountPage(): ReactElement {
             <CardBody>{texts.users.keptElsewhere(texts.users.keepers[origin])}</CardBody>
           </Card>
         )}
-        <Card>
-          <CardTitle component="h2">{t.rights}</CardTitle>
-          <CardBody>
-            <p className="soft">{t.rightsWhy}</p>
-            <LabelGroup numLabels={30} aria-label={t.rights}>
-              {scopes.map((scope) => (
-                <Label key={scope} isCompact variant="outline">
-                  {scope}
-                </Label>
-              ))}
-            </LabelGroup>
-          </CardBody>
-        </Card>
+        {user.spec.role !== 'customer' && (
+          <Card>
+            <CardTitle component="h2">{t.rights}</CardTitle>
+            <CardBody>
+              <p className="soft">{t.rightsWhy}</p>
+              <LabelGroup numLabels={30} aria-label={t.rights}>
+                {scopes.map((scope) => (
+                  <Label key={scope} isCompact variant="outline">
+                    {scope}
+                  </Label>
+                ))}
+              </LabelGroup>
+            </CardBody>
+          </Card>
+        )}
       </div>
       <Card className="below">
         <CardTitle component="h2">{t.sessions}</CardTitle>
