@@ -7,7 +7,7 @@ export interface ClusterNames {
 const ASK_THE_PROVIDER = 'Ask your provider for the details.';
 /** A word that is part of a path, a domain or an address, or stands in quotes, is the user's own text. */
 const START = String.raw`(?<![^\s(])`;
-const END = String.raw`(?=$|[\s)]|['’]s\b|[.,:;](?:\s|$))`;
+const END = String.raw`(?=$|[\s)]|['\u2019]s\b|[.,:;](?:\s|$))`;
 const DETERMINER = String.raw`(?:the|an?|no|its|this|that|each|every|all|any|one|another|other|site's|\d+)`;
 
 const compileWords = (pattern: string, flags = 'gi'): RegExp => new RegExp(`${START}(?:${pattern})${END}`, flags);
