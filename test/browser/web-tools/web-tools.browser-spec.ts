@@ -185,12 +185,12 @@ describe.runIf(process.getuid?.() === 0)('Adminer and Roundcube on two app serve
     await page.getByText('Out of office').click();
     const reply = { replySubject: 'Away <b>', replyText: 'Zurück am Montag.\n</textarea> &amp; "bye"' };
     await page.getByLabel('Subject').fill(reply.replySubject);
-    await page.getByRole('textbox', { name: 'Message' }).fill(reply.replyText);
+    await page.getByRole('textbox', { name: 'Message', exact: true }).fill(reply.replyText);
     await switchAppServer();
     await press('Save');
     await see('The reply is on');
     await takePicture(page, 'out-of-office');
-    expect(await page.getByRole('textbox', { name: 'Message' }).inputValue()).toBe(reply.replyText);
+    expect(await page.getByRole('textbox', { name: 'Message', exact: true }).inputValue()).toBe(reply.replyText);
     expect((await admin().get(`/mailboxes/${ids['info@shop.example']}`)).body).toMatchObject({ spec: reply });
 
     await page.goto(`${WEBMAIL}?_task=settings&_action=plugin.password`);

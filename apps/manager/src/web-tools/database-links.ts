@@ -50,7 +50,7 @@ export class DatabaseLinks {
     const session = encryptAdminerTicket(key, 'session', {
       expiresAtMs: nowMs + SESSION_MS,
       site: site.name,
-      serviceId: database.spec.service ?? '',
+      serviceId: database.spec.service,
       database: database.name,
       user,
       password: await deriveToolPassword(this.cipher, user),

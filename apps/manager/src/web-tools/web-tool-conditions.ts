@@ -21,7 +21,7 @@ export class WebToolConditions {
     const [domain] = await readToolDomains(this.transactor.reader, tool);
     const [title, seesNodes] = [TITLES[tool], actor.scopes.has('nodes:read')];
     if (domain === undefined) {
-      const advice = seesNodes ? `Add a service domain for the service ${tool}.` : 'Ask your hosting provider.';
+      const advice = seesNodes ? 'It needs its own host name (a service domain).' : 'Ask your hosting provider.';
       return { url: null, obstacle: `${title} is not set up. ${advice}` };
     }
     const obstacle = await this.findObstacle(tool);

@@ -51,7 +51,7 @@ class out_of_office extends rcube_plugin
         $table = new html_table(['cols' => 2, 'class' => 'propform']);
         $table->add('title', html::label('reply-subject', rcube::Q($rcmail->gettext('subject'))));
         $table->add(null, (new html_inputfield(['name' => '_subject', 'id' => 'reply-subject', 'maxlength' => 200]))->show($reply['replySubject']));
-        $table->add('title', html::label('reply-text', rcube::Q($rcmail->gettext('message'))));
+        $table->add('title', html::label('reply-text', 'Message'));
         $table->add(null, (new html_textarea(['name' => '_text', 'id' => 'reply-text', 'rows' => 8]))->show($reply['replyText']));
         $save = html::tag('button', ['type' => 'submit', 'class' => 'button mainaction submit'], rcube::Q($rcmail->gettext('save')));
         $form = $rcmail->output->form_tag(

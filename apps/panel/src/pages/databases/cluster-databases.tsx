@@ -24,8 +24,14 @@ export const DatabasesPage = (): ReactElement => (
     <MissingPackages />
     <AreaAlarms of={['/databases', '/database-services']} />
     <WithService type="database-service">
-      {() => <AllSitesList kind={kindOf('database')} tab="databases" columns={COLUMNS} />}
+      {() => (
+        <>
+          <div className="above">
+            <WebToolCard tool="adminer" />
+          </div>
+          <AllSitesList kind={kindOf('database')} tab="databases" columns={COLUMNS} />
+        </>
+      )}
     </WithService>
-    <WebToolCard tool="adminer" />
   </Page>
 );

@@ -64,7 +64,7 @@ export function WebToolCard({ tool }: { tool: WebTool }): ReactElement {
   return (
     <Card isCompact component="section" aria-label={title} className="below">
       <CardTitle component="h2">{title}</CardTitle>
-      <CardBody className="stack">
+      <CardBody>
         <div className="try-now">
           <span className="soft grow">{about}</span>
           {rows?.length === 0 && actions.addButton('secondary')}
@@ -76,7 +76,7 @@ export function WebToolCard({ tool }: { tool: WebTool }): ReactElement {
                 <StateLabel state={isRunning ? 'up' : 'degraded'} text={isRunning ? t.running : t.notReady} />{' '}
                 <strong>{row.spec.domain}</strong> {condition?.url && condition.obstacle}
               </span>
-              {actions.rowButtons(row)}
+              <span>{actions.rowButtons(row)}</span>
             </div>
             {row.status.state !== 'secured' && <p className="soft">{t.certificate(row.status.reason)}</p>}
           </div>
