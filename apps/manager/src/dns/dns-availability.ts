@@ -32,7 +32,7 @@ export class DnsAvailability {
 }
 
 /** Resolvers try every address of a zone, so one name server at one address is enough. */
-export function judgeDnsAvailability(
+function judgeDnsAvailability(
   servers: readonly ReportingNode[],
   entrances: readonly Entrance[],
   isRecent: boolean,

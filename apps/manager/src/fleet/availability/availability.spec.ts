@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ReportingNode } from '../node-reports/reports.js';
 import type { Observation } from '../observations/freshness.js';
 import type { VirtualServiceStatus } from '../observations/observed-status.js';
-import { isFailingOver } from './availability.js';
+import { hasMoved, isFailingOver } from './availability.js';
 import { judgeVirtualService } from './virtual-service-availability.js';
 
 const server = (state: string, weight = 1) => ({ state, adminState: 'enabled', kernel: { weight } });
@@ -63,5 +63,18 @@ describe(isFailingOver.name, () => {
     const writerRoles = [{ id: 'role', state: 'standby', holderId: 'a', trouble }];
     const standby = { id: 'b', report: { writerRoles, arbiter: { heartbeats: [{ machineId: 'a', isHeard }] } } };
     expect(isFailingOver([{ id: 'a', report: null }, standby] as unknown as ReportingNode[], 'role')).toBe(expected);
+  });
+});
+
+describe(hasMoved.name, () => {
+  const first = { epoch: 4, fromMachineId: null };
+  it.each([
+    ['begins its first start', 'a', [], false],
+    ['has recorded its first start', 'a', [first], false],
+    ['was given up', null, [first], true],
+    ['came from another node', 'a', [{ ...first, fromMachineId: 'b' }], true],
+  ])('judges a role that %s', (_how, holderId, switches, expected) => {
+    const node = { id: 'a', report: { writerRoles: [{ id: 'role', epoch: 4, holderId, switches }] } };
+    expect(hasMoved([node] as unknown as ReportingNode[], 'role')).toBe(expected);
   });
 });

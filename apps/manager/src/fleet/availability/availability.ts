@@ -38,9 +38,15 @@ export function judgePoolSpare(workingCount: number, allCount: number, noun: str
   return { spare: 'lost', spareReason: `${workingCount === 0 ? 'None' : 'Only one'} of its ${noun}s is in service.` };
 }
 
-/** Whether a writer role has had a holder before the present one, which means that it is not starting for the first time. */
-export const hasMoved = (nodes: readonly ReportingNode[], roleId: string): boolean =>
-  nodes.some(({ report }) => report?.writerRoles?.some(({ id, epoch }) => id === roleId && epoch > 1));
+/** Whether a writer role has left its first holder. The epoch does not show that, because it starts at any number. */
+export function hasMoved(nodes: readonly ReportingNode[], roleId: string): boolean {
+  return nodes.some(({ id, report }) => {
+    const role = report?.writerRoles?.find((one) => one.id === roleId);
+    return role?.switches.some(
+      ({ epoch, fromMachineId }) => fromMachineId !== null || epoch < role.epoch || role.holderId !== id,
+    );
+  });
+}
 
 /**
  * Whether clients wait for a standby to take a writer role that no node is known to serve. A silent holder that still

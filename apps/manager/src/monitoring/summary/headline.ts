@@ -107,7 +107,7 @@ export function writeHeadline(
     clauses.push(describeCounts(serviceCounts, 'service'), ...describeServiceProblems(services, false));
   }
   clauses.push(...others.filter(({ state }) => !hasSites || state !== 'working').map(({ text }) => text));
-  const text = clauses.join('; ') || 'Nothing is being served';
+  const text = clauses.join('; ') || 'No active sites or services';
   return {
     state: findWorst([...(sites === null ? [] : [sites]), ...services, ...others]),
     headline: text.charAt(0).toUpperCase() + text.slice(1),

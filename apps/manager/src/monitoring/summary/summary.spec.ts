@@ -21,7 +21,7 @@ it.each([
   ['0 of 2 sites work; 2 are down because of their address', many(2, 'down', 'address'), many(1, 'down')],
   ['1 site works; 1 service is down', [...many(1, 'working'), ...many(2, 'off')], many(1, 'down')],
   ['4 of 5 services work; 1 is starting', [], [...many(4, 'working'), ...many(1, 'starting'), ...many(1, 'off')]],
-  ['Nothing is being served', [], []],
+  ['No active sites or services', [], []],
 ])('writes "%s"', (expected, sites, services) => {
   const siteProblems = groupSiteProblems(
     sites.map((availability) => ({ id: '', domain: 'shop.example', availability })),
