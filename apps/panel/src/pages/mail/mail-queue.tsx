@@ -36,7 +36,9 @@ export function MailQueue({ serviceId }: { serviceId: string }): ReactElement {
     onSuccess: setQueue,
   });
   const { mutate } = load;
-  useEffect(() => mutate('examine'), [mutate]);
+  useEffect(() => {
+    mutate('examine');
+  }, [mutate]);
   const button = { scope: 'sites:write', variant: 'secondary' } as const;
   const hasMessages = queue !== undefined && queue.total > 0;
   return (
