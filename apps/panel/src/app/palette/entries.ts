@@ -2,7 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { useNavigate } from '@tanstack/react-router';
 import type { Schemas } from '#libs/api-client/browser';
 import { addressesQuery, nodesQuery, servicesQuery } from '../../api/machines.js';
-import { useRights } from '../../api/rights.js';
+import { useReadOnly, useRights } from '../../api/rights.js';
 import { useLogOut } from '../../api/session.js';
 import { PAGE_WORDS, TASK_VERBS } from '../../texts/en/search-words.js';
 import { texts } from '../../texts/index.js';
@@ -43,13 +43,14 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
   const addresses = useQuery(addressesQuery).data?.items ?? [];
   const hosted: PaletteEntry[] = useHostedEntries();
   const siteTabs: PaletteEntry[] = useSiteTabEntries(typed);
+  const verbs = useReadOnly() ? '' : TASK_VERBS;
   const account: View = { to: '/account', text: texts.shell.account };
   const pages = [...useSections(), { text: account.text, views: [account] }].flatMap((section) =>
     section.views.map(({ to, text }): PaletteEntry => ({
       id: `page ${to}`,
       kind: 'page',
       title: text === section.text ? text : `${section.text} › ${text}`,
-      words: `${t.kinds.page} ${PAGE_WORDS[to] ?? ''} ${TASK_VERBS}`,
+      words: `${t.kinds.page} ${PAGE_WORDS[to] ?? ''} ${verbs}`,
       detail: '',
       run: () => void navigate({ to }),
     })),

@@ -19,7 +19,7 @@ export const PAGE_WORDS: Readonly<Record<string, string>> = {
   '/mail/queue': 'email e-mail mailq deferred stuck flush',
   '/mail/trace': 'email e-mail log track delivery bounce',
   '/mail/service':
-    'email e-mail server smtp smarthost outgoing postfix dovecot rspamd blocked logins unblock webmail roundcube',
+    'email e-mail webmail roundcube server smtp smarthost outgoing postfix dovecot rspamd blocked logins unblock webmail roundcube',
   '/dns': 'records domains dnssec zone editor',
   '/dns/name-servers': 'nameservers service secondary secondaries knot',
   '/backups': 'back up now s3 restic recovery kit disaster',
