@@ -23,6 +23,10 @@ interface PlayedNode {
 
 /** A real manager with a director, a storage node and two app servers that share a database. The agents are played. */
 export class PlayedHosting {
+  databases: { sizes: { name: string; bytes: number }[]; troubles: { id: string; message: string }[] } = {
+    sizes: [],
+    troubles: [],
+  };
   /** The state of every writer role. */
   term: { holder: string | null; state: 'starting' | 'active'; epoch: number } = {
     holder: 'node-1',
@@ -143,8 +147,7 @@ export class PlayedHosting {
         version: '10.11.18-MariaDB',
         isProtected: heartbeats.every(({ isHeard }) => isHeard),
         freeBytes: 2 ** 40,
-        sizes: [],
-        troubles: [],
+        ...this.databases,
       })),
     };
   }

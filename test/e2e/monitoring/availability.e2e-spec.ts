@@ -75,6 +75,19 @@ describe('when the database writer dies, which is also an app server', () => {
   });
 });
 
+describe("a site's own database on a working service", () => {
+  it('counts when it has failed or is over its quota', async () => {
+    const [{ id = '' } = {}] = await played.cluster.manager.query<{ id: string }>('SELECT id FROM database_claim');
+    await played.cluster.admin.patch(`/databases/${id}`, { spec: { quotaMegabytes: 10 } });
+    played.databases = { sizes: [], troubles: [{ id, message: 'A rollback is stuck' }] };
+    await expectFirst(SHOP, { availability: { state: 'down', cause: 'database' } });
+    played.databases = { sizes: [{ name: 'shop_wp', bytes: 2 ** 30 }], troubles: [] };
+    await expectFirst(SHOP, { availability: { state: 'partial', cause: 'database' } });
+    played.databases = { sizes: [{ name: 'shop_wp', bytes: 1 }], troubles: [] };
+    await expectSummary({ headline: 'All 3 sites work' });
+  });
+});
+
 describe('a new service', () => {
   it('for mail is starting, and neither takes the cluster down nor raises an alarm', async () => {
     await played.add('/mail-services', 'main', {

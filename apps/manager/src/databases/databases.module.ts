@@ -5,6 +5,7 @@ import { ClusterModule } from '../fleet/cluster/cluster.module.js';
 import { OutboxModule } from '../fleet/commands/outbox.module.js';
 import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
+import { Transactor } from '../platform/database/transactor.js';
 import { RedisModule } from '../platform/redis/redis.module.js';
 import { SecretCipher } from '../platform/secrets/secret-cipher.js';
 import { SecretsModule } from '../platform/secrets/secrets.module.js';
@@ -36,6 +37,7 @@ import { SiteDumps } from './site-dumps/site-dumps.service.js';
 import { DatabaseMeasures } from './status/database-measures.js';
 import { DatabaseWatch } from './status/database-watch.js';
 import { ServiceConditions } from './status/service-conditions.js';
+import { judgeSiteDatabases } from './status/site-databases.js';
 import { SiteAvailabilities } from '../sites/core/site-availabilities.js';
 
 /** MariaDB for sites: the database services, and the databases and users that sites own. */
@@ -85,8 +87,9 @@ export class SiteDatabasesModule {
     cipher: SecretCipher,
     sites: SiteAvailabilities,
     conditions: ServiceConditions,
+    transactor: Transactor,
   ) {
-    sites.registerDatabases(() => conditions.read());
+    sites.registerDatabases((siteIds) => judgeSiteDatabases(transactor.reader, siteIds, () => conditions.read()));
     view.contributeSections((tx, context) => readDatabaseSections(tx, context, accounts, cipher));
     view.contributeSteps(DATABASE_STEPS);
     snapshots.contribute({ table: 'site_object', read: readSiteServices });

@@ -18,7 +18,10 @@ import { ServedSites } from './site-status.js';
 import { TimeSlice } from '../../platform/common/time-slice.js';
 
 type Site = Pick<SiteEntity, 'id' | 'name' | 'state' | 'storeId' | 'virtualIp' | 'updatedAt'>;
-type DatabaseReader = () => Promise<ReadonlyMap<string, { readonly availability: ClientAvailabilityView }>>;
+/** Returns an entry for each of these sites that has a database. */
+type DatabaseReader = (
+  siteIds: readonly string[],
+) => Promise<ReadonlyMap<string, Pick<ClientAvailabilityView, 'state' | 'spare'>>>;
 
 export interface JudgedSite {
   readonly id: string;
@@ -28,9 +31,6 @@ export interface JudgedSite {
 
 const SITES = `SELECT id, name, state, store_id AS "storeId", virtual_ip AS "virtualIp", updated_at AS "updatedAt",
   coalesce(domains[1], name) AS domain FROM site WHERE state <> 'archived' ORDER BY name`;
-/** All databases of a site are on one service. */
-const DATABASE_SERVICES = `SELECT site_id AS "siteId", spec ->> 'service' AS "serviceId" FROM site_object
-  WHERE kind = 'database' AND site_id = ANY ($1)`;
 const HTTP_PORT = 80;
 const REMOVED = { state: 'down', spare: 'none' } as const;
 
@@ -83,13 +83,7 @@ export class SiteAvailabilities {
         judgeStoreAvailability(store, conditionOf(store, nodes), nodes, roles, now),
       ]),
     );
-    const uses = await preparedRows<{ siteId: string; serviceId: string }>(reader, DATABASE_SERVICES, [
-      sites.map(({ id }) => id),
-    ]);
-    const services = uses.length === 0 ? null : await this.readDatabases();
-    const databases = new Map(
-      uses.map(({ siteId, serviceId }) => [siteId, services?.get(serviceId)?.availability ?? REMOVED]),
-    );
+    const databases = await this.readDatabases(sites.map(({ id }) => id));
     return (site) =>
       judgeSiteAvailability({
         state: site.state,
