@@ -92,6 +92,18 @@ describe('Adminer and webmail', () => {
     ]);
   });
 
+  it('give their users and database ids that nothing else in the document has', () => {
+    const { sites, databaseServers = [] } = nodes[0].document?.sections ?? {};
+    const parts = databaseServers.flatMap((server) => [server, ...server.databases, ...server.users]);
+    expect(new Set([...(sites?.served ?? []), ...parts].map(({ id }) => id)).size).toBe(6);
+  });
+
+  it("redeem links outside of the low limit for an address's logins", async () => {
+    const login = await cluster.manager.stranger().post('/own-mailbox', {});
+    const link = await redeem('https://db.hosting.example/#unknown');
+    expect(Number(link.headers['ratelimit-limit'])).toBe(100 * Number(login.headers['ratelimit-limit']));
+  });
+
   it('give no link for a suspended site', async () => {
     await cluster.admin.patch(shop.path, { spec: { state: 'suspended' } });
     expect(problemOf(await cluster.admin.post(`/databases/${ids.database}/link`, {})).detail).toContain('is suspended');

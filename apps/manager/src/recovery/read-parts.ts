@@ -51,7 +51,7 @@ export async function readItems(tx: EntityManager, { id, kind }: Part): Promise<
       ({ serviceId, spec }) => serviceId === id && spec !== null,
     );
     const webmail = await readWebmailDatabase(tx);
-    return [...claims, ...(webmail?.id === id ? [webmail] : [])].map((claim) => ({
+    return [...claims, ...(webmail?.siteId === id ? [webmail] : [])].map((claim) => ({
       name: claim.name,
       siteId: claim.siteId,
       createdAt: createdAtOf(claim.id),

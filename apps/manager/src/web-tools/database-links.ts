@@ -8,6 +8,7 @@ import type { Actor } from '../platform/actor/actor.js';
 import { Clock } from '../platform/config/clock.js';
 import { Transactor } from '../platform/database/transactor.js';
 import { SecretCipher } from '../platform/secrets/secret-cipher.js';
+import { assertSitesAreRecovered } from '../recovery/model/recovery.js';
 import { readOwningSites } from '../sites/objects/owning-site.js';
 import { WebToolConditions } from './web-tool-conditions.js';
 import { deriveToolKey } from './web-tool-sections.js';
@@ -35,6 +36,7 @@ export class DatabaseLinks {
     const site = (await readOwningSites(this.transactor.reader, [database]))(database);
     if (site.state !== 'active')
       throw new DomainError('conflict', `The databases of ${site.name} are locked, because the site is ${site.state}.`);
+    await assertSitesAreRecovered(this.transactor.reader, [site]);
     const { url, obstacle } = await this.conditions.read('adminer', actor);
     if (obstacle !== null) throw new DomainError('conflict', obstacle);
     const subject = { type: 'database', id, name: database.name };

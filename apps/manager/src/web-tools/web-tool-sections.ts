@@ -39,7 +39,7 @@ async function readWebmail(tx: EntityManager, cipher: SecretCipher): Promise<Web
   const certificatePem = (await readServiceCertificate(tx, 'mail'))?.chain ?? mail.spec.certificate.certificatePem;
   return {
     ...tool,
-    database: { serviceId: database.id, name: database.name, password },
+    database: { serviceId: database.siteId, name: database.name, password },
     mailServer: { address: mail.spec.address, certificatePem },
   };
 }

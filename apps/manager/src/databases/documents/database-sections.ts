@@ -5,8 +5,10 @@ import { listMovingAddresses } from '../../sites/documents/moving-addresses.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import type { SecretCipher } from '../../platform/secrets/secret-cipher.js';
+import { listHeldSiteIds, readRecoveries } from '../../recovery/model/recovery.js';
 import { readRecentPurges } from '../model/claims.js';
 import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
+import { isToolLogin } from '../model/tool-logins.js';
 import { chooseServerAddress, findAddress } from './server-address.js';
 import type { SiteAccounts } from './site-accounts.js';
 import { readWebmailAccount } from './tool-accounts.js';
@@ -25,9 +27,15 @@ export async function readDatabaseSections(
   const accounts = await siteAccounts.read(tx);
   const purges = await readRecentPurges(tx);
   const webmail = await readWebmailAccount(tx, cipher);
+  const heldIds = listHeldSiteIds(await readRecoveries(tx));
   const accountsOf = (id: string): Accounts => {
     let { databases = [], users = [] } = accounts.get(id) ?? {};
-    if (webmail?.database.id === id)
+    // A recovery skips a database in which an owner has meanwhile created a table.
+    if (heldIds.size > 0)
+      users = users.map((user) =>
+        heldIds.has(user.siteId) && isToolLogin(user.name) ? { ...user, isLocked: true } : user,
+      );
+    if (webmail?.database.siteId === id)
       [databases, users] = [databases.concat(webmail.database), users.concat(webmail.user)];
     return { databases, users, purgedIds: purges.filter(({ serviceId }) => serviceId === id).map((purge) => purge.id) };
   };

@@ -4,7 +4,7 @@ import { hashDatabasePassword } from '#libs/pki';
 import { SEALED } from '../../platform/secrets/seal-mark.js';
 import type { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { readRecoveries } from '../../recovery/model/recovery.js';
-import { deriveToolPassword, nameToolLogin, readWebmailDatabase } from '../model/tool-logins.js';
+import { deriveToolId, deriveToolPassword, nameToolLogin, readWebmailDatabase } from '../model/tool-logins.js';
 
 /** The slow queries of one site must leave most of Adminer's PHP workers to the other sites. */
 const ADMINER_CONNECTIONS = 6;
@@ -18,7 +18,8 @@ export async function describeToolUser(
   const name = nameToolLogin(tool, owner.id);
   const hash = hashDatabasePassword(await deriveToolPassword(cipher, name));
   return {
-    ...owner,
+    id: deriveToolId('user', owner.id),
+    isLocked: owner.isLocked,
     siteId: owner.id,
     name,
     passwordHash: SEALED + (await cipher.encryptRepeatably(hash)),
@@ -36,5 +37,5 @@ export async function readWebmailAccount(
   if (database === null) return null;
   // A recovery skips a database in which Roundcube has already created its tables again.
   const isLocked = (await readRecoveries(tx)).some(({ items }) => items.some(({ name }) => name === database.name));
-  return { database, user: await describeToolUser(cipher, 'webmail', { id: database.id, isLocked }, [database]) };
+  return { database, user: await describeToolUser(cipher, 'webmail', { id: database.siteId, isLocked }, [database]) };
 }

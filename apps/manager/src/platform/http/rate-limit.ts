@@ -9,6 +9,8 @@ const KEYS_MAX = 10_000;
 const STRANGERS_SHARE = 100;
 const OWNER_WRITES_SHARE = 20;
 const READ_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
+/** App servers call this for all their customers. It checks no password, so it has the normal limit. */
+const DATABASE_SESSIONS = '/api/v1/database-sessions';
 
 export interface Allowance {
   readonly isAllowed: boolean;
@@ -67,7 +69,8 @@ export function limitRate(fastify: FastifyInstance, requestsPerMinute: number, n
       done();
       return;
     }
-    const allowance = (request.actor === undefined ? strangers : windows).countRequest(keyOf(request), now());
+    const isStranger = request.actor === undefined && request.routeOptions.url !== DATABASE_SESSIONS;
+    const allowance = (isStranger ? strangers : windows).countRequest(keyOf(request), now());
     const { actor, method } = request;
     const refusal =
       allowance.isAllowed && actor !== undefined && isSiteOwner(actor) && !READ_METHODS.has(method)
