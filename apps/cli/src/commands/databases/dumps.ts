@@ -1,9 +1,11 @@
+import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { toPlainFileName, unwrap } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import { type ChangeAnswer, type ChangeOptions, idempotent, reportChange, WAIT_OPTION } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
+import { UsageError } from '../../exit-codes.js';
 import { KindRequests } from '../../kinds/kind-requests.js';
 import { safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
@@ -41,6 +43,8 @@ export function addDumps(databases: Command, sessionOf: SessionOf, prompt: Promp
     .description("write a dump into the import directory of the database's node, or download it to a target")
     .action(async (site: string, name: string, target: string | undefined, options: DumpOptions, command: Command) => {
       const session = sessionOf(command);
+      if (target !== undefined && statSync(target, { throwIfNoEntry: false })?.isFile() === true)
+        throw new UsageError(`${target} already exists.`);
       const params = await findDatabase(session, site, name);
       const answer =
         target !== undefined || isInSite(options)
@@ -48,9 +52,14 @@ export function addDumps(databases: Command, sessionOf: SessionOf, prompt: Promp
           : await session.api.POST('/api/v1/databases/{id}/dump', { params });
       const waiting = target === undefined ? options : { wait: options.wait ?? DUMP_SECONDS };
       const { file } = await reportTransfer(session, unwrap(answer).body, waiting);
+      if (target === undefined || file === undefined) return;
+      const dump = await locateDump(session, site, basename(file));
       // The report is on standard output, so a target of "-" is only a name.
-      if (target !== undefined && file !== undefined)
-        await downloadFile(session, await locateDump(session, site, basename(file)), resolve(target), false);
+      await downloadFile(session, dump, resolve(target), false);
+      if (isInSite(options)) return;
+      const removal = { params: { path: { id: dump.id } }, body: { paths: [dump.path] } };
+      unwrap(await session.api.POST('/api/v1/sites/{id}/files/remove', removal));
+      session.printer.note('Its copy in the site was deleted.');
     });
 
   withPlaceOptions(databases.command('import <site> <name> <file>'))

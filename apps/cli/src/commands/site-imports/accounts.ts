@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { basename } from 'node:path';
 import type { Command } from 'commander';
-import { type Schemas, unwrap } from '#libs/api-client';
+import { type Schemas, unwrap, toPlainFileName } from '#libs/api-client';
 import { DomainError } from '#libs/errors';
 import { asChange, type ChangeOptions, idempotent, secondsOf } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
@@ -139,8 +139,13 @@ async function importAccounts(
     const copies = present.filter(({ name }) => name === basename(path));
     const local = isLocalPath(path) ? await stat(path).catch(() => null) : null;
     const node = (copies[0] ?? nodes[0])?.node;
-    if (local?.isFile() === true && node !== undefined && !copies.some(({ bytes }) => bytes === local.size)) {
-      const name = await uploadSource(session, path, node, options);
+    if (
+      local?.isFile() === true &&
+      node !== undefined &&
+      !copies.some(({ bytes, changedAt }) => bytes === local.size && new Date(changedAt) >= local.mtime)
+    ) {
+      // A later pass of an import is recognised by the name of its backup.
+      const name = await uploadSource(session, path, node, options, toPlainFileName(basename(path)));
       const uploaded: Backup = { name, node, kind: 'archive', bytes: local.size, changedAt: new Date().toISOString() };
       present = [...present.filter((one) => one.name !== name), uploaded];
       named.push(name);

@@ -1,6 +1,8 @@
-import { createReadStream, createWriteStream } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { createReadStream, createWriteStream, statSync } from 'node:fs';
 import { lstat, rename, rm, stat } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { hostname } from 'node:os';
+import { basename, join, resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { toPlainFileName, unwrap } from '#libs/api-client';
@@ -51,12 +53,18 @@ export async function uploadFile(
   session.printer.note(safeText(`Uploaded ${path} (${sizeText(found.size)}).`));
 }
 
+/** Returns the local path for a download, and throws if that path is taken. */
+async function chooseTarget(to: string, name: string, replaces: boolean): Promise<string> {
+  const target = (await stat(to).catch(() => null))?.isDirectory() === true ? join(to, name) : to;
+  const existing = await lstat(target).catch(() => null);
+  if (existing !== null && !(replaces && existing.isFile())) throw new UsageError(`${target} already exists.`);
+  return target;
+}
+
 /** `to` is a file, a directory, or `-` for standard output. A file appears only when it is complete. */
 export async function downloadFile(session: Session, remote: RemoteFile, to: string, replaces: boolean): Promise<void> {
   const { route, id, path } = remote;
-  const target = (await stat(to).catch(() => null))?.isDirectory() === true ? join(to, basename(path)) : to;
-  const existing = to === '-' ? null : await lstat(target).catch(() => null);
-  if (existing !== null && !(replaces && existing.isFile())) throw new UsageError(`${target} already exists.`);
+  const target = to === '-' ? to : await chooseTarget(to, basename(path), replaces);
   const request = { params: { path: { id }, query: { path } }, parseAs: 'stream' } as const;
   const answer = await session.withTimeout(FILE_LIMITS.workMs).GET(route, request);
   unwrap(answer);
@@ -79,16 +87,24 @@ export async function downloadFile(session: Session, remote: RemoteFile, to: str
   session.printer.note(safeText(`Downloaded ${target}.`));
 }
 
+/** All sites share the import directory, so another file of the same name must not replace one that an import waits for. */
+function nameUniquely(local: string): string {
+  const found = statSync(local, { throwIfNoEntry: false });
+  const identity = [hostname(), resolve(local), found?.size, found?.mtimeMs].join();
+  const mark = createHash('sha256').update(identity).digest('hex').slice(0, 8);
+  return toPlainFileName(basename(local)).replace(/(\.tar)?(\.\w+)?$/, `-${mark}$&`);
+}
+
 /** Uploads the source of an import into a node's import directory, and returns its name there. */
 export async function uploadSource(
   session: Session,
   local: string,
   node: string,
   { dryRun }: ChangeOptions,
+  path = nameUniquely(local),
 ): Promise<string> {
   if (dryRun === true)
     throw new UsageError(`A dry run uploads nothing. Use "directorate files imports upload ${node} FILE" first.`);
-  const path = toPlainFileName(basename(local));
   await uploadFile(session, local, { route: IMPORT_FILE, id: await nodeIdOf(session, node), path }, true);
   return path;
 }
