@@ -1,6 +1,6 @@
 import { ApiProblem, problemFrom } from '#libs/api-client/browser';
 import { texts } from '../texts/index.js';
-import { readCsrfToken } from './client.js';
+import { answerOf, api, readCsrfToken } from './client.js';
 
 export interface UploadOptions {
   /** The ETag of the file to replace, or `*`. Without it, the file must be new. */
@@ -29,10 +29,26 @@ async function putPatiently(url: string, contents: Blob | null, options: UploadO
     const request = await put(url, contents, options);
     if (request.status === 204) return request.getResponseHeader('etag');
     if (request.status !== 429) throw problemFrom(request.status, request.response);
-    const seconds = Number(request.getResponseHeader('retry-after')) || 1;
-    await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
+    await waitAsAsked(request.getResponseHeader('retry-after'));
   }
 }
+
+/** Creates an empty directory of an upload. It waits while the user is over the rate limit. */
+export async function uploadDirectory(id: string, path: string, signal: AbortSignal): Promise<unknown> {
+  for (;;) {
+    const call = api.POST('/api/v1/sites/{id}/files/make-directory', {
+      params: { path: { id } },
+      body: { path },
+      signal,
+    });
+    const { status, headers } = (await call).response;
+    if (status !== 429) return answerOf(call);
+    await waitAsAsked(headers.get('retry-after'));
+  }
+}
+
+const waitAsAsked = (retryAfter: string | null): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, (Number(retryAfter) || 1) * 1000));
 
 /** `fetch` does not report the progress of an upload. */
 function put(url: string, contents: Blob | null, options: UploadOptions): Promise<XMLHttpRequest> {

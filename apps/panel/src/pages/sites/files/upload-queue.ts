@@ -1,6 +1,5 @@
 import { ApiProblem } from '#libs/api-client/browser';
-import { answerOf, api } from '../../../api/client.js';
-import { siteFileUrl, uploadFile } from '../../../api/files.js';
+import { siteFileUrl, uploadDirectory, uploadFile } from '../../../api/files.js';
 import { texts } from '../../../texts/index.js';
 import type { LocalFile } from './dropped-files.js';
 
@@ -83,8 +82,7 @@ export class UploadQueue {
     };
     upload.state = 'sending';
     try {
-      const request = { params: { path: { id: this.siteId } }, body: { path } };
-      if (file === null) await answerOf(api.POST('/api/v1/sites/{id}/files/make-directory', request));
+      if (file === null) await uploadDirectory(this.siteId, path, signal);
       else await uploadFile(siteFileUrl(this.siteId, path), file, { replaces, signal, onProgress });
       upload.state = 'done';
     } catch (error) {
