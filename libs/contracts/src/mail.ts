@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MAIL_DOMAINS_PER_SITE, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE } from '#libs/domain';
+import { MAIL_DOMAINS_PER_SITE, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE } from '#libs/kinds';
 import { servedMailRelay } from './mail-relay.js';
 import { siteImport } from './site-import.js';
 import { directoryName, siteUid } from './storage.js';

@@ -12,4 +12,3 @@ export * from './decode-text.js';
 export * from './group-by.js';
 export * from './join-names.js';
 export { KERNEL_PACKAGE } from './kernel-package.js';
-export * from './mail-limits.js';

@@ -5,3 +5,4 @@ export * from './site-with-extras.js';
 export * from './sms-presets.js';
 export * from './sms-text-forms.js';
 export * from './words.js';
+export * from './mail-limits.js';

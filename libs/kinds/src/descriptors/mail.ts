@@ -1,4 +1,4 @@
-import { MAIL_DOMAINS_PER_SITE, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE } from '#libs/domain';
+import { MAIL_DOMAINS_PER_SITE, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE } from '../mail-limits.js';
 import { defineKind } from '../kind.js';
 
 export const mailService = defineKind({
