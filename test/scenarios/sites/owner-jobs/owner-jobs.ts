@@ -17,6 +17,7 @@ import { ClientBrowser } from '../../support/client-browser.js';
 import type { Scenario } from '../../support/scenario.js';
 import { DATABASE_PASSWORD, type HostingCluster, SITES_ADDRESS } from '../hosting-cluster.js';
 import { DOMAIN, JOBS, Owner, SITE } from './jobs.js';
+import { walkPages } from './page-walk.js';
 
 const MAX_CLICKS = 5;
 const PASSWORD = 'a password for the panel';
@@ -92,6 +93,7 @@ async function logInAsAdmin({ nodes }: HostingCluster, page: Page): Promise<void
     .waitFor();
   for (const field of await page.locator('[autocomplete=new-password]').all()) await field.fill(PASSWORD);
   await page.keyboard.press('Enter');
+  await page.locator('#headline').waitFor();
 }
 
 async function killWriter(cluster: HostingCluster, page: Page, measure: Measure): Promise<void> {
@@ -106,6 +108,7 @@ async function killWriter(cluster: HostingCluster, page: Page, measure: Measure)
     measure(`${phase} the failover, at ${shownSeconds} s: "${await page.locator('#headline').innerText()}"`);
   };
   const writer = await cluster.untilDatabaseIsProtected();
+  await page.goto('/panel/');
   let phaseBeganMs = performance.now();
   await compare('before', /^Both sites work$/, true);
   await cluster.nodes.powerOff(writer);
@@ -128,6 +131,7 @@ async function run(cluster: HostingCluster, measure: Measure): Promise<void> {
     await browser.tells(async () => {
       await doJobs(cluster, page, siteId, measure);
       await logInAsAdmin(cluster, page);
+      measure(`${await walkPages(page, `/panel/sites/${siteId}`)} pages open for an admin`);
       await killWriter(cluster, page, measure);
     });
   } finally {

@@ -1,0 +1,22 @@
+import type { Page } from 'playwright-core';
+import { expect, expectEqual } from '../../../../lab/src/checks/expect.js';
+import { overflow, takePicture } from '../../../shared/clients/browser.js';
+
+const LIST_LINKS = `[...document.querySelectorAll('nav a[href^="/panel/"]')].map((link) => link.getAttribute('href'))`;
+const LOADING = '.pf-v6-l-bullseye > [role=progressbar]';
+
+/** Opens every page that menus and tabs lead to from `start`, and returns how many there are. */
+export async function walkPages(page: Page, start: string): Promise<number> {
+  const paths = new Set([start]);
+  for (const path of paths) {
+    await page.goto(path);
+    await page.locator('main h1').waitFor();
+    await page.locator(LOADING).first().waitFor({ state: 'detached' });
+    await takePicture(page, `admin${path}`);
+    const errors = page.locator('.pf-v6-c-alert').filter({ hasText: 'Trace ID' });
+    expectEqual(await errors.allInnerTexts(), [], `the errors on ${path}`);
+    expect((await overflow(page)) <= 0, `${path} is wider than its window`);
+    for (const link of await page.evaluate<string[]>(LIST_LINKS)) paths.add(link);
+  }
+  return paths.size;
+}
