@@ -78,7 +78,7 @@ describe('directorate man', () => {
 describe('the options of commands', () => {
   /** Commands that only read, and commands that act immediately, so that a dry run would show nothing. */
   const NO_CHANGE =
-    /^(list|removed|show|status|requests|compare|why|connections|events|follow|verify|health|top|deliveries|export|completion|man|check|capabilities|kernel|quorum-ip-candidates|sizing|examine|whoami|grants|totals|failovers|route-test|received|heartbeats|what-if|roles|history|runs|records|output|htaccess|logs|queue|blocks|trace|files|traffic|usage|unmatched-receipts|secondaries|shell)$/;
+    /^(list|removed|show|status|requests|compare|why|connections|events|follow|verify|health|top|deliveries|export|completion|man|check|capabilities|kernel|quorum-ip-candidates|sizing|examine|whoami|grants|totals|failovers|route-test|received|heartbeats|what-if|roles|history|runs|records|output|htaccess|logs|queue|blocks|trace|files|traffic|usage|unmatched-receipts|secondaries|shell|tools|download)$/;
   const AT_ONCE =
     /^(login|logout|password|invite|acknowledge|cancel|confirm|create|add|remove-item|discard|release|set-mode|readmit|resume|skip|test|restart|move-cancel|move-cleanup|replay|zero|probe|try-check|send|resend|handover|rebalance|test-fence|vote-alone|opt-out|opt-in)$/;
   const IMMEDIATE_PATHS = [
@@ -98,6 +98,10 @@ describe('the options of commands', () => {
     'sites run',
     'databases dump',
     'databases import',
+    'databases open',
+    ...['upload', 'mkdir', 'move', 'copy', 'remove', 'chmod', 'pack', 'unpack'].map((verb) => `files ${verb}`),
+    'files imports upload',
+    'files imports remove',
     'mail retry',
     'mail unblock',
     'mail mailboxes erase',
