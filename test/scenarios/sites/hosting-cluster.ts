@@ -1,10 +1,11 @@
-import { chmod, chown, copyFile, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { chmod, chown, copyFile, mkdir, mkdtemp, rm, rmdir, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
+import { EXPORT_ROOT } from '#libs/storage';
 import { BIND_MOUNT_AGENT } from '../../../lab/src/cluster/agent.js';
 import type { LabMachine } from '../../../lab/src/index.js';
-import { giveOwnFolders } from '../../../lab/src/machines/own-folders.js';
+import { bindFolder, giveOwnFolders } from '../../../lab/src/machines/own-folders.js';
 import { fetchWordpressArchive } from '../../../lab/src/programs/wordpress-archive.js';
 import { TOLERANCE_SECONDS } from '../redundancy/group.js';
 import { RoleCluster } from '../redundancy/role-cluster.js';
@@ -40,7 +41,8 @@ export class HostingCluster {
     readonly ca: TestCa,
   ) {}
 
-  static async up(place: ClusterPlace): Promise<HostingCluster> {
+  /** With `hostsStore`, the store belongs to the third node instead of an external server, so its files are backed up. */
+  static async up(place: ClusterPlace, { hostsStore = false } = {}): Promise<HostingCluster> {
     const directory = await mkdtemp(join(tmpdir(), 'dhosting-'));
     let nodes: RoleCluster | undefined;
     try {
@@ -49,7 +51,7 @@ export class HostingCluster {
       nodes = await RoleCluster.up(place, {
         name: 'host',
         // The director is last, because the ports of the switch are numbered without the machines in the guest.
-        members: [...APP_SERVERS.map((server) => withDirectories(server, directory)), DIRECTOR],
+        members: [...APP_SERVERS.map((server) => withDirectories(server, directory, hostsStore)), DIRECTOR],
         shape: ({ name }) => (name === DIRECTOR.name ? { placement: DIRECTOR.placement } : {}),
       });
       const ca = await startTestCa(nodes.machine(CLIENT), directory, {
@@ -57,7 +59,7 @@ export class HostingCluster {
         siteAddress: SITES_ADDRESS,
       });
       const cluster = new HostingCluster(nodes, directory, ca);
-      await cluster.#setUp();
+      await cluster.#setUp(hostsStore);
       return cluster;
     } catch (error) {
       await nodes?.down();
@@ -147,7 +149,18 @@ export class HostingCluster {
     await rm(this.directory, { recursive: true, force: true });
   }
 
-  async #setUp(): Promise<void> {
+  async #hostStore(path: string): Promise<void> {
+    const { nodes } = this;
+    const [exports, host] = [join(this.directory, 'exports'), APP_SERVERS[2]];
+    for (const server of APP_SERVERS) await bindFolder(nodes.machine(server), exports, EXPORT_ROOT);
+    await rmdir(path);
+    await symlink(join(exports, 'main'), path);
+    const spec = { roles: ['app-server', 'witness', 'storage'] };
+    await nodes.api.finish(await nodes.api.change('PATCH', `/nodes/${nodes.nodeId(host)}`, { spec }));
+    await this.cli('stores', 'add', 'main', '--node', host.name, '--size', '10G', '--wait');
+  }
+
+  async #setUp(hostsStore: boolean): Promise<void> {
     const { nodes } = this;
     const [first, second] = APP_SERVERS;
     for (const server of APP_SERVERS) await giveOwnFolders(nodes.machine(server));
@@ -155,10 +168,9 @@ export class HostingCluster {
     const changed = await nodes.api.change('PATCH', '/redundancy', { spec });
     expect(changed.status < 300, `the outage tolerance: ${JSON.stringify(changed.body)}`);
     await this.create('/addresses', { spec: { address: SITES_ADDRESS } });
-    await this.create('/stores', {
-      name: 'main',
-      spec: { kind: 'external', servers: [CLIENT.ipv4], path: join(this.directory, 'store') },
-    });
+    const path = join(this.directory, 'store');
+    if (hostsStore) await this.#hostStore(path);
+    else await this.create('/stores', { name: 'main', spec: { kind: 'external', servers: [CLIENT.ipv4], path } });
     await this.create('/certificate-authorities', { name: 'pebble', spec: this.ca.spec });
     await this.create('/database-services', {
       name: 'main',
@@ -170,9 +182,9 @@ export class HostingCluster {
   }
 }
 
-const withDirectories = (server: ScenarioMember, directory: string): ScenarioMember => ({
+const withDirectories = (server: ScenarioMember, directory: string, hostsStore: boolean): ScenarioMember => ({
   ...server,
-  program: BIND_MOUNT_AGENT,
+  program: hostsStore ? 'dist/test/scenarios/programs/directory-store-agent.js' : BIND_MOUNT_AGENT,
   settings: {
     DIRECTORATE_AGENT_DATABASES_DIR: join(directory, server.name),
     DIRECTORATE_AGENT_IMPORTS_DIR: join(directory, 'imports'),

@@ -48,4 +48,5 @@ export const hostingPanel: Suite<HostingCluster> = {
   name: 'hosting-panel',
   covers: [...COVERS, 'apps/panel'],
   scenarios: [ownerJobs],
+  up: (place) => HostingCluster.up(place, { hostsStore: true }),
 };
