@@ -13,16 +13,22 @@ class logins extends rcube_plugin
 
     public function init(): void
     {
-        $this->add_hook('startup', [$this, 'end_revoked_session']);
+        $this->add_hook('startup', [$this, 'end_unfit_session']);
         $this->add_hook('authenticate', [$this, 'admit']);
         $this->add_hook('login_after', fn () => $this->forget_attempt());
         $this->add_hook('login_failed', fn ($login) => $login['code'] === rcmail::ERROR_STORAGE ? $this->forget_attempt() : null);
         $this->add_hook('storage_connect', fn () => ['host' => read_settings()['mailServer']['address']]);
     }
 
-    public function end_revoked_session(): array
+    public function end_unfit_session(): array
     {
-        if (!isset($_SESSION['user_id']) || self::find_site($_SESSION['username']) === $_SESSION['storage_host']) {
+        if (!isset($_SESSION['user_id'])) {
+            return [];
+        }
+        $isRevoked = self::find_site($_SESSION['username']) !== $_SESSION['storage_host'];
+        // The panel's link names a mailbox, and must not show the one that was opened before it.
+        $isForOther = array_keys($_GET) === ['_user'] && $_GET['_user'] !== $_SESSION['username'];
+        if (!$isRevoked && !$isForOther) {
             return [];
         }
         rcmail::get_instance()->kill_session();
