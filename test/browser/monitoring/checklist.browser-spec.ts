@@ -105,7 +105,7 @@ describe('the hosting checklist', () => {
     await button('Host a site').waitFor();
     await takePicture(page, 'welcome');
     await button('Host a site').click();
-    await page.getByText('2 of 10 steps are done.').waitFor();
+    await page.getByText('2 of 10 required steps are done.').waitFor();
     await expectFit(page, 'checklist');
     await button('Add site').click();
     await field('Domains').fill('shop.test');
@@ -171,7 +171,7 @@ describe('the hosting checklist', () => {
     await dns.point('shop.test', WEB_ADDRESS);
     await button('Check now').click();
     await openMenu(page, 'Dashboard');
-    await page.getByText('8 of 10 steps are done. Next: Backups.').waitFor();
+    await page.getByText('8 of 10 required steps are done. Next: Backups.').waitFor();
     await takePicture(page, 'checklist-reminder');
   });
 
@@ -190,7 +190,7 @@ describe('the hosting checklist', () => {
     await button('Get the kit').click();
     await button('Download the recovery kit').click();
     await openMenu(page, 'Sites', 'Checklist');
-    await page.getByText('10 of 10 steps are done.').waitFor();
+    await page.getByText('10 of 10 required steps are done.').waitFor();
     await openMenu(page, 'Dashboard');
     await expect.poll(() => page.evaluate(`localStorage.getItem('directorate-checklist-hidden')`)).toBe('true');
     expect(await page.getByText('Hosting checklist').count()).toBe(0);
@@ -202,7 +202,7 @@ describe('the hosting checklist', () => {
     await button('Delete').click();
     await openMenu(page, 'Sites', 'Checklist');
     await untilStep('Certificate authority', 'Optional');
-    await page.getByText('9 of 9 steps are done.').waitFor();
+    await page.getByText('9 of 9 required steps are done.').waitFor();
   });
 });
 

@@ -190,7 +190,10 @@ export class StoresPart implements MachinePart {
         const state = trouble === undefined ? 'ready' : 'failed';
         const before = former.find(({ id }) => id === store.id);
         const folderFaults = this.directorySteps.listFaults(store.name);
-        const working = [`${store.clients.length} nodes may mount it.`, ...folderFaults.map(({ detail }) => detail)];
+        const working = [
+          `${store.clients.length} addresses may mount it.`,
+          ...folderFaults.map(({ detail }) => detail),
+        ];
         return {
           id: store.id,
           state,

@@ -3,7 +3,7 @@ export const checklist = {
   checklist: {
     title: 'Hosting checklist',
     about: 'These steps lead to a first site with HTTPS and backups.',
-    progress: (done: number, all: number) => `${done} of ${all} steps are done.`,
+    progress: (done: number, all: number) => `${done} of ${all} required steps are done.`,
     next: (step: string) => `Next: ${step}.`,
     open: 'Open the checklist',
     hide: 'Hide',

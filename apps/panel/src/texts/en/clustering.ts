@@ -8,7 +8,7 @@ export const clustering = {
       'Set up the manager first, before any hosting account exists. It stores the cluster’s configuration and sends it to the nodes.',
     nodeCard: 'Clustered Server',
     nodeWhy:
-      'Run “directorate-agent setup” on the host that you want to add. Copy the key that it prints and paste it here.',
+      'Run “directorate-agent setup” on the host that you want to add. Then choose Add node, and paste the key that it prints.',
     isSetUp: 'The manager is set up.',
     name: 'Cluster name',
     topology: 'Topology',

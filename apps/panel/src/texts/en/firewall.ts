@@ -1,7 +1,8 @@
 export const firewall = {
   firewall: {
     title: 'Firewall',
-    about: 'Each node accepts what its work needs, and SSH. The ports of the cluster are open only to its members.',
+    about:
+      'While the firewall is on, each node accepts only SSH and what its work needs, and the ports of the cluster are open only to its members.',
     on: 'The firewall is on.',
     off: 'The firewall is off. Below is what each node would accept besides SSH.',
     members: (addresses: string) => `Members: ${addresses}`,

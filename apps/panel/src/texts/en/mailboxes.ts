@@ -35,7 +35,8 @@ export const mailboxes = {
     unblock: 'Unblock',
     unblockOne: (address: string) => `Unblock ${address}`,
     stored: 'Stored mail',
-    aboutStored: 'The messages of a deleted mailbox stay until they are erased, and return with its address.',
+    aboutStored:
+      'The messages of a deleted mailbox stay until they are erased. Add the same address again to get them back.',
     measure: 'Show the sizes',
     sizes: 'Sizes of the mailboxes',
     messages: 'Messages',

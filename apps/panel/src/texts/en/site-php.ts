@@ -126,7 +126,7 @@ export const sitePhp = {
   },
   mailRelay: {
     title: 'Outgoing mail',
-    none: "PHP's mail() needs a mail service, or a mail relay: an SMTP server that passes the mail on.",
+    none: "No relay is set. PHP's mail() uses the mail service, if there is one. Add a relay to send through another SMTP server.",
     through: (host: string, port: number) => `Sites send mail through ${host}, port ${port}.`,
   },
 } as const;
