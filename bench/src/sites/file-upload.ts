@@ -46,7 +46,7 @@ async function measure(cluster: HostingCluster): Promise<Comparison[]> {
     return ms;
   };
   const pid = (
-    await nodes.run(MANAGER, 'sh', '-c', 'pgrep --ns $$ --nslist net --newest --full "[m]anager.mjs"')
+    await nodes.run(MANAGER, 'sh', '-c', 'pgrep --ns $$ --nslist net --newest --full "[m]ain.js serve"')
   ).trim();
   const growthsMb: number[] = [];
   const upload = (): Promise<string> => cluster.cli('files', 'upload', 'big', source, 'file');

@@ -10,5 +10,6 @@ export { loadX509, privateKeyFromPem, SIGNING_ALGORITHM, toPem } from './x509.js
 export { connectPinned, OtherCertificate, type PinnedEndpoint } from './pinned-tls/connect.js';
 export { exchange, type HttpAnswer, type HttpQuestion } from './pinned-tls/exchange.js';
 export { readLine } from './pinned-tls/read-line.js';
+export { relayBytes } from './pinned-tls/relay-bytes.js';
 export { deriveKnockToken, sendKnock } from './knock.js';
 export { encryptAdminerTicket } from './adminer-ticket.js';

@@ -2,7 +2,7 @@ import type { Socket } from 'node:net';
 import { finished, Readable } from 'node:stream';
 import { FILE_LIMITS, type FileAnswer, fileAnswer, type FileRequest } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { readLine } from '#libs/pki';
+import { readLine, relayBytes } from '#libs/pki';
 
 const PREPARE_MS = 20_000;
 
@@ -24,8 +24,8 @@ export class FileConnection {
   async perform(contents?: Readable): Promise<FileAnswer> {
     const { socket } = this;
     socket.write('\n');
+    const discardRest = contents && relayBytes(contents, socket);
     if (contents !== undefined) {
-      contents.pipe(socket, { end: false });
       // After the last byte, the node may need a long time to write its cache to disk.
       finished(contents, (error) => (error ? socket.destroy(error) : socket.setTimeout(FILE_LIMITS.workMs)));
     }
@@ -38,7 +38,7 @@ export class FileConnection {
         hint: 'No file is left half written. Check the result, and try again.',
       });
     } finally {
-      contents?.unpipe(socket).resume();
+      discardRest?.();
     }
   }
 

@@ -12,7 +12,7 @@ import {
 } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { type CommandLine, type FileArea, type StartedProgram, startFileWorker } from '#libs/host';
-import { managerServerName, readLine } from '#libs/pki';
+import { managerServerName, readLine, relayBytes } from '#libs/pki';
 import type { ImportDirectory } from '../../shared/import-directory.js';
 import type { Log } from '../../shared/log.js';
 import { peerNames } from '../../shared/peer-names.js';
@@ -99,18 +99,19 @@ export class FileActions {
       killTimer = setTimeout(() => signalGroup(worker, 'SIGKILL'), CLEANUP_MS).unref();
     };
     worker.stderr.on('data', (text: Buffer) => (complaints = (complaints + text.toString()).slice(0, 500)));
-    connection.once('close', stop).pipe(worker.stdin);
+    const discardRest = relayBytes(connection.once('close', stop), worker.stdin);
     worker.stdout.pipe(connection, { end: false });
     try {
       const { code } = await worker.ended;
       if (code !== 0 && !connection.destroyed) this.options.log.warn('an action on files failed', { complaints });
     } finally {
       clearTimeout(killTimer);
-      connection.off('close', stop).unpipe();
+      connection.off('close', stop);
+      discardRest();
       worker.stdin.destroy();
     }
     // Closing with unread data would reset the connection, and the manager would lose the worker's last answer.
-    connection.resume().end();
+    connection.end();
   }
 
   private openSite({ user }: ServedSite): FileArea {
