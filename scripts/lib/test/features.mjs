@@ -66,7 +66,7 @@ export const INFRASTRUCTURE = {
   'apps/panel/src/pages': [],
   'test/e2e': ['api', 'harness', 'platform', 'releases', 'setup'],
   'test/browser': ['harness', 'panel'],
-  'test/scenarios': ['demonstration', 'programs', 'runner', 'simulated', 'suites', 'support'],
+  'test/scenarios': ['demonstration', 'panel', 'programs', 'runner', 'simulated', 'suites', 'support'],
 };
 
 /** @type {(path: string, directories: readonly string[]) => boolean} */

@@ -190,7 +190,10 @@ describe('a database', () => {
       .poll(() => serverOn(one), PATIENT)
       .toMatchObject({
         databases: [{ name: 'shop_wp', quotaBytes: 2 ** 30 }],
-        users: [{ name: 'anna', passwordHash, databases: ['shop_wp'], isLocked: false }, { name: expect.stringMatching(/^adminer_/) as unknown, databases: ['shop_wp'] }],
+        users: [
+          { name: 'anna', passwordHash, databases: ['shop_wp'], isLocked: false },
+          { name: expect.stringMatching(/^adminer_/) as unknown, databases: ['shop_wp'] },
+        ],
       });
     await expect
       .poll(() => two.document?.sections?.sites?.served.map(({ databaseServiceId }) => databaseServiceId), PATIENT)

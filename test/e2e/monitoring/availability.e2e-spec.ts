@@ -77,7 +77,8 @@ describe('when the database writer dies, which is also an app server', () => {
 
 describe("a site's own database on a working service", () => {
   it('counts when it has failed or is over its quota', async () => {
-    const [{ id = '' } = {}] = await played.cluster.manager.query<{ id: string }>('SELECT id FROM database_claim');
+    const [claim] = await played.cluster.manager.query<{ id: string }>('SELECT id FROM database_claim');
+    const id = claim?.id ?? '';
     await played.cluster.admin.patch(`/databases/${id}`, { spec: { quotaMegabytes: 10 } });
     played.databases = { sizes: [], troubles: [{ id, message: 'A rollback is stuck' }] };
     await expectFirst(SHOP, { availability: { state: 'down', cause: 'database' } });

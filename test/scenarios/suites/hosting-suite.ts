@@ -9,7 +9,7 @@ import { HostingCluster } from '../sites/hosting-cluster.js';
 import { mailAbuse } from '../mail/mail-abuse.js';
 import { mailClients } from '../mail/mail-clients.js';
 import { mailFailover } from '../mail/mail-failover.js';
-import { ownerJobs } from '../sites/owner-jobs/owner-jobs.js';
+import { ownerJobs } from '../panel/owner-jobs.js';
 import { pageCache } from '../sites/wordpress/page-cache.js';
 import { siteShell } from '../sites/shell/site-shell.js';
 import { siteIsolation } from '../sites/site-isolation.js';

@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { ClientAvailabilityView } from '../../fleet/availability/availability.dto.js';
+import type { WithAvailability } from '../../fleet/availability/availability.js';
 import { groupBy } from '../../platform/common/group-by.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { type DatabaseSpec, quotaBytesOf } from '../model/claims.js';
@@ -23,7 +24,7 @@ const DATABASES = `SELECT o.site_id AS "siteId", o.name, o.spec, c.id AS "claimI
 export async function judgeSiteDatabases(
   reader: EntityManager,
   siteIds: readonly string[],
-  readServices: () => Promise<ReadonlyMap<string, ServiceCondition>>,
+  readServices: () => Promise<ReadonlyMap<string, WithAvailability<ServiceCondition>>>,
 ): Promise<ReadonlyMap<string, Availability>> {
   const databases = await preparedRows<SiteDatabase>(reader, DATABASES, [siteIds]);
   if (databases.length === 0) return new Map();
@@ -32,7 +33,10 @@ export async function judgeSiteDatabases(
   return new Map(bySite.map(([siteId, own]) => [siteId, judge(own, services.get(own[0]?.spec.service ?? ''))]));
 }
 
-function judge(databases: readonly SiteDatabase[], service: ServiceCondition | undefined): Availability {
+function judge(
+  databases: readonly SiteDatabase[],
+  service: WithAvailability<ServiceCondition> | undefined,
+): Availability {
   if (service === undefined) return { state: 'down', spare: 'none' };
   const { availability, writer, sizes } = service;
   if (availability.state !== 'working') return availability;

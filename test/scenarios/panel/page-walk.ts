@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
-import { expect, expectEqual } from '../../../../lab/src/checks/expect.js';
-import { overflow, takePicture } from '../../../shared/clients/browser.js';
+import { expect, expectEqual } from '../../../lab/src/checks/expect.js';
+import { overflow, takePicture } from '../../shared/clients/browser.js';
 
 const LIST_LINKS = `[...document.querySelectorAll('nav a[href^="/panel/"]')].map((link) => link.getAttribute('href'))`;
 const LOADING = '.pf-v6-l-bullseye > [role=progressbar]';

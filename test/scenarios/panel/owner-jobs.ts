@@ -9,13 +9,13 @@ import {
   type Measure,
   PATIENCE_MS,
   waitUnless,
-} from '../../../../lab/src/checks/expect.js';
-import { logInAs, overflow, takePicture } from '../../../shared/clients/browser.js';
-import { SiteClient } from '../../../shared/clients/site-client.js';
-import { provideMailService } from '../../mail/mail-setup.js';
-import { ClientBrowser } from '../../support/client-browser.js';
-import type { Scenario } from '../../support/scenario.js';
-import { DATABASE_PASSWORD, type HostingCluster, SITES_ADDRESS } from '../hosting-cluster.js';
+} from '../../../lab/src/checks/expect.js';
+import { logInAs, overflow, takePicture } from '../../shared/clients/browser.js';
+import { SiteClient } from '../../shared/clients/site-client.js';
+import { provideMailService } from '../mail/mail-setup.js';
+import { ClientBrowser } from '../support/client-browser.js';
+import type { Scenario } from '../support/scenario.js';
+import { DATABASE_PASSWORD, type HostingCluster, SITES_ADDRESS } from '../sites/hosting-cluster.js';
 import { DOMAIN, JOBS, Owner, SITE } from './jobs.js';
 import { walkPages } from './page-walk.js';
 

@@ -2,12 +2,12 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
-import { eventually, expect, expectEqual, PATIENCE_MS, waitUnless } from '../../../../lab/src/checks/expect.js';
-import { mustRun } from '../../../../lab/src/index.js';
-import { takePicture } from '../../../shared/clients/browser.js';
-import { SiteClient } from '../../../shared/clients/site-client.js';
-import { MAIL } from '../../mail/mail-setup.js';
-import type { HostingCluster } from '../hosting-cluster.js';
+import { eventually, expect, expectEqual, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
+import { mustRun } from '../../../lab/src/index.js';
+import { takePicture } from '../../shared/clients/browser.js';
+import { SiteClient } from '../../shared/clients/site-client.js';
+import { MAIL } from '../mail/mail-setup.js';
+import type { HostingCluster } from '../sites/hosting-cluster.js';
 
 export const SITE = 'bakery';
 export const DOMAIN = `${SITE}.example`;
@@ -64,6 +64,7 @@ async function uploadFile(owner: Owner): Promise<void> {
   await owner.openTab('Files');
   await owner.chooseFile('Upload', `${owner.device}.html`, 'Open on Sundays');
   await owner.page.getByText('1 file uploaded.').waitFor();
+  await owner.page.getByRole('button', { name: `${owner.device}.html`, exact: true }).waitFor();
   await owner.expectVisitorSees(`/${owner.device}.html`, 'Open on Sundays');
 }
 
