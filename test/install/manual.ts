@@ -13,7 +13,7 @@ export const PAGES = [
 ];
 /** The tier `manual` runs the commands under this heading. */
 const SITES_SECTION = /^## Sites$.*?(?=^## )/ms;
-const BLOCK = /^```\n(.*?)\n```$/gms;
+const BLOCK = /^```(\w*)\n(.*?)\n```$/gms;
 const TYPED =
   /^directorate-setup$|^(directorate|directorate-[a-z]+|apt|systemctl|journalctl|ufw|npm|node|redis-server) /;
 
@@ -40,7 +40,10 @@ const used = new Set<string>();
 
 /** Extracts code blocks, and commands that appear in running text and tables. */
 function commandsIn(text: string): string[] {
-  const blocks = [...text.matchAll(BLOCK)].map(([, lines = '']) => withoutRemarks(lines));
+  // A block that names a language is a file or a drawing.
+  const blocks = [...text.matchAll(BLOCK)].flatMap(([, language, lines = '']) =>
+    language === '' ? withoutRemarks(lines) : [],
+  );
   const words = [...text.replaceAll(BLOCK, '').matchAll(/`([^`]+)`/g)].map(([, code = '']) =>
     code.replace(/\s+/g, ' '),
   );
