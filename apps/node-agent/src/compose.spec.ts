@@ -145,6 +145,7 @@ it('reconciles forwarding before addresses, data before roles, and writers befor
     'ACME challenges',
     'page cache',
     'sites',
+    'Adminer and webmail',
     'SMS gateway',
     'name server',
     'host monitors',

@@ -14,6 +14,7 @@ export const FEATURES = {
   storage: ['libs/node-nfs', 'libs/storage'],
   sites: ['libs/host/src/sandbox', 'libs/sites'],
   'sites/uploads': ['libs/uploads'],
+  'sites/activity': [],
   'sites/cron': [],
   'sites/files': ['libs/host/src/file-manager'],
   'sites/shell': ['libs/host/src/shell'],

@@ -82,7 +82,11 @@ export const OPERATION: Tour = {
     { page: 'php.md', sections: ['PHP settings', 'Document root'] },
     { page: 'mail.md', sections: ['Send through a relay', 'The limit'] },
     { page: 'uploads.md', before: `ssh-keygen -q -t ed25519 -N '' -f id_ed25519`, steps: VERIFY_SITE },
-    { page: 'files.md', steps: { 'directorate files list': { shows: /soon\.html/ } } },
+    {
+      page: 'files.md',
+      before: 'echo Open soon >soon.html',
+      steps: { 'directorate files list': { shows: /soon\.html/ } },
+    },
     { page: 'shell.md' },
     { page: 'troubleshooting.md', steps: VERIFY_SITE },
     { page: 'public-addresses.md', sections: ['Behind 1:1 NAT', 'Trusted proxies'] },

@@ -44,6 +44,8 @@ function judge(
     claimId === null || writer?.server.troubles.some(({ id }) => id === claimId) === true;
   const isFull = ({ name, spec }: SiteDatabase): boolean =>
     spec.quotaMegabytes > 0 && (sizes.get(name) ?? 0) > quotaBytesOf(spec);
-  if (databases.every(hasFailed)) return { ...availability, state: 'down' };
-  return databases.some((one) => hasFailed(one) || isFull(one)) ? { ...availability, state: 'partial' } : availability;
+  if (databases.every(hasFailed)) return { spare: availability.spare, state: 'down' };
+  return databases.some((one) => hasFailed(one) || isFull(one))
+    ? { spare: availability.spare, state: 'partial' }
+    : availability;
 }

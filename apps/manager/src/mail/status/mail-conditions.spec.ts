@@ -2,10 +2,11 @@ import { expect, it, vi } from 'vitest';
 import { NO_PLACEMENT } from '../model/mail-placement.js';
 import type { MailServiceEntity } from '../model/mail-service.entity.js';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
+import { judgeMailAvailability } from './mail-availability.js';
 import { judgeMailService } from './mail-conditions.js';
 import { MailServiceWatch } from './mail-service-watch.js';
 
-const service = { id: 'mail', spec: { address: '10.0.0.8' } } as MailServiceEntity;
+const service = { id: 'mail', createdAt: new Date(0), spec: { address: '10.0.0.8' } } as MailServiceEntity;
 const node = (id: string, report: object | null) =>
   ({ id, name: id, roles: ['mail', 'app-server'], report, silence: `${id} is silent.` }) as ReportingNode;
 
@@ -24,7 +25,9 @@ it.each([
   ['first', 0],
   [null, 1],
 ])('with a silent node and the holder %s, raises %i alarms', async (holderId, count) => {
-  const conditions = { read: () => judgeWithHolder(holderId) };
+  const condition = judgeWithHolder(holderId);
+  const availability = judgeMailAvailability(condition, undefined, new Date());
+  const conditions = { read: () => ({ ...condition, availability }) };
   const alarms = { raised: () => new Map(), raise: vi.fn() };
   const transactor = { run: (work: () => unknown) => work() };
   const watch = new MailServiceWatch(conditions as never, alarms as never, transactor as never, {} as never);
