@@ -62,6 +62,16 @@ describe.runIf(process.getuid?.() === 0)(importSite.name, () => {
     expect(await page()).toBe('own');
   });
 
+  it.each([
+    ['a wrong checksum', '--options zip:compression=store index.html; sed -i s/hello/jello/ bad.zip', 'CRC'],
+    ['a password', '--options zip:encryption=aes256 --passphrase secret index.html', 'Incorrect passphrase'],
+  ])('refuses a ZIP archive with %s', async (_what, making, reason) => {
+    await write({ 'index.html': 'hello' });
+    execFileSync('sh', ['-ec', `bsdtar -caf bad.zip ${making}`], { cwd: base });
+    await expect(bring('bad.zip')).rejects.toThrow(reason);
+    expect(await page()).toBe('former');
+  });
+
   it('asks which web root is meant when that is ambiguous', async () => {
     await write({ 'home/a.example/html/index.html': 'a', 'home/b.example/html/index.html': 'b' });
     await expect(bring('home')).rejects.toThrow(

@@ -3,7 +3,8 @@ import { createReadStream } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
 import { addAbortSignal, PassThrough, type Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
-import { DomainError } from '#libs/errors';
+import { finished } from 'node:stream/promises';
+import { DomainError, messageOf } from '#libs/errors';
 import { pipeProgram } from '#libs/host';
 import { readLines } from '../../shared/read-lines.js';
 
@@ -21,6 +22,7 @@ const MAX_PATH_LENGTH = 4096;
 /** Enough for a link, whose line has two paths. */
 export const LISTING_LINE_BYTES = 3 * MAX_PATH_LENGTH;
 const ZIP = '504b0304';
+const BSDTAR = { program: '/usr/bin/bsdtar', environment: { LC_ALL: 'C.UTF-8' } };
 /** A line of `tar -tv`: kind, size, name. */
 const ARCHIVED = /^(.)\S* +\S+ +(\d+)(?:,\d+)? +\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)? (.*)$/s;
 /** A line of output from find(1): kind, size, name. */
@@ -56,7 +58,18 @@ export async function listSource(
 ): Promise<SourceFiles> {
   if ((await stat(path)).isDirectory()) return listDirectory(path, onEntry, signal);
   const isZip = (await buffer(createReadStream(path, { end: 3 }))).toString('hex') === ZIP;
+  if (isZip) await verifyZip(path, signal);
   return listArchive(path, isZip ? openZipAsTar(path) : openDiskFile(path), onEntry, signal);
+}
+
+/** While bsdtar converts an archive, it ignores wrong checksums, and asks for a password without end. */
+async function verifyZip(path: string, signal: AbortSignal | undefined): Promise<void> {
+  const args = ['-x', '-O', '--passphrase=none', '-f', path];
+  const output = (contents: Readable): Promise<void> => finished(contents.resume());
+  await pipeProgram({ ...BSDTAR, args, output, ...(signal && { signal }) }).catch((cause: unknown) => {
+    signal?.throwIfAborted();
+    throw new DomainError('invalid-input', `The ZIP archive ${path} cannot be read: ${messageOf(cause)}`, { cause });
+  });
 }
 
 /** A ZIP archive has its modes and links at its end, so this needs a file and not a stream. */
@@ -64,9 +77,8 @@ const openZipAsTar =
   (path: string): OpenStream =>
   (read) =>
     pipeProgram({
-      program: '/usr/bin/bsdtar',
-      args: ['-c', '-P', '-f', '-', '--format=gnutar', '--passphrase=none', '--exclude=__MACOSX', `@${path}`],
-      environment: { LC_ALL: 'C.UTF-8' },
+      ...BSDTAR,
+      args: ['-c', '-P', '-f', '-', '--format=gnutar', '--exclude=__MACOSX', `@${path}`],
       output: (archive) => readAndDrain(archive, read),
     });
 
