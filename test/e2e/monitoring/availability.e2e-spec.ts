@@ -79,10 +79,9 @@ describe("a site's own database on a working service", () => {
   it('counts when it has failed or is over its quota', async () => {
     const [claim] = await played.cluster.manager.query<{ id: string }>('SELECT id FROM database_claim');
     const id = claim?.id ?? '';
-    await played.cluster.admin.patch(`/databases/${id}`, { spec: { quotaMegabytes: 10 } });
     played.databases = { sizes: [], troubles: [{ id, message: 'A rollback is stuck' }] };
     await expectFirst(SHOP, { availability: { state: 'down', cause: 'database' } });
-    played.databases = { sizes: [{ name: 'shop_wp', bytes: 2 ** 30 }], troubles: [] };
+    played.databases = { sizes: [{ name: 'shop_wp', bytes: 2 ** 31 }], troubles: [] };
     await expectFirst(SHOP, { availability: { state: 'partial', cause: 'database' } });
     played.databases = { sizes: [{ name: 'shop_wp', bytes: 1 }], troubles: [] };
     await expectSummary({ headline: 'All 3 sites work' });
