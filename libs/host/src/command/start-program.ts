@@ -32,3 +32,12 @@ export const startByFork: StartProgram = (program, args) => {
   });
   return { pid: child.pid, stdin: child.stdin, stdout: child.stdout, stderr: child.stderr, ended };
 };
+
+/** Sends a signal to a program, and to the processes that it has started. */
+export function signalGroup({ pid }: StartedProgram, signal: NodeJS.Signals): void {
+  try {
+    if (pid !== undefined) process.kill(-pid, signal);
+  } catch {
+    // The program has just ended.
+  }
+}

@@ -11,7 +11,7 @@ import {
   STAGED_PREFIX,
 } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { type CommandLine, type FileArea, type StartedProgram, startFileWorker } from '#libs/host';
+import { type CommandLine, type FileArea, signalGroup, type StartedProgram, startFileWorker } from '#libs/host';
 import { managerServerName, readLine, relayBytes } from '#libs/pki';
 import type { ImportDirectory } from '../../shared/import-directory.js';
 import type { Log } from '../../shared/log.js';
@@ -137,13 +137,5 @@ export class FileActions {
 
   private findActive(siteId: string): ServedSite | undefined {
     return this.options.sites().find(({ id, state }) => id === siteId && state === 'active');
-  }
-}
-
-function signalGroup({ pid }: StartedProgram, signal: NodeJS.Signals): void {
-  try {
-    if (pid !== undefined) process.kill(-pid, signal);
-  } catch {
-    // The worker has just ended.
   }
 }
