@@ -7996,7 +7996,7 @@ export interface components {
             spare: components["schemas"]["SpareState"];
             /** @description Empty while it works. */
             reason: string;
-            /** @description Empty while a spare is ready. */
+            /** @description Why no spare is ready. It is empty while one is. */
             spareReason: string;
         };
         ServerCounts: {
@@ -9167,7 +9167,7 @@ export interface components {
             cause: "store" | "servers" | "address" | "database" | null;
             /** @description Empty while it works. */
             reason: string;
-            /** @description Empty while a spare is ready. */
+            /** @description Why no spare is ready. It is empty while one is. */
             spareReason: string;
         };
         /** @enum {string} */
@@ -16056,7 +16056,7 @@ export interface components {
             total: number;
             /** @description The sites whose files and databases were backed up in the last two days. */
             recent: number;
-            /** @description The other sites, if they are more than two days old. */
+            /** @description The sites that were created more than two days ago, and have no recent backup. */
             overdue: number;
             /** @description The sites whose last test restore failed. */
             damaged: number;

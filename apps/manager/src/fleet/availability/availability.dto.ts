@@ -24,6 +24,6 @@ export class ClientAvailabilityView {
   @ApiProperty({ enum: SPARE_STATES, enumName: 'SpareState' })
   spare!: SpareState;
 
-  /** Empty while a spare is ready. */
+  /** Why no spare is ready. It is empty while one is. */
   spareReason!: string;
 }

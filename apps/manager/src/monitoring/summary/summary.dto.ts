@@ -103,7 +103,7 @@ export class SiteBackupCountsView {
   @ApiProperty(COUNT)
   recent!: number;
 
-  /** The other sites, if they are more than two days old. */
+  /** The sites that were created more than two days ago, and have no recent backup. */
   @ApiProperty(COUNT)
   overdue!: number;
 

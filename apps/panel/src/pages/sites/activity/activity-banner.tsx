@@ -7,7 +7,7 @@ import { ActivityResult, nameActivity } from './activity-list.js';
 import { type Activity, useRecentActivity } from './use-activity.js';
 
 const t = texts.siteActivity;
-/** A toast covers a shorter operation. A banner for it would only make the page jump. */
+/** An operation that ends within this time gets only a toast, because a banner would make the page jump. */
 const BRIEF_MS = 5000;
 const VARIANTS = { running: 'info', succeeded: 'success', failed: 'danger', cancelled: 'warning' } as const;
 
