@@ -1,7 +1,7 @@
 import { DomainError, messageOf } from '#libs/errors';
 import type { CommandResult, CommandRunner, HostCommand } from './command-runner.js';
 import { loadPosixSpawn } from './posix-spawn.js';
-import { startByFork, type StartedProgram, type StartProgram } from './start-program.js';
+import { signalGroup, startByFork, type StartedProgram, type StartProgram } from './start-program.js';
 import { CommandFailed, OutputLimitExceeded } from './command-failed.js';
 
 const DEFAULT_TIMEOUT_MS = 10_000;
@@ -9,14 +9,6 @@ const DEFAULT_OUTPUT_BYTES = 16 * 1024 * 1024;
 const SHOWN_OF_STDERR = 800;
 
 const lineOf = (command: HostCommand): string => [command.program, ...command.args].join(' ').slice(0, 300);
-
-function killGroup(child: StartedProgram): void {
-  try {
-    if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
-  } catch {
-    // The process has just exited.
-  }
-}
 
 class Collector {
   private readonly chunks: Buffer[] = [];
@@ -62,7 +54,7 @@ async function collectResult(command: HostCommand, child: StartedProgram): Promi
   let failure: DomainError | undefined;
   const abort = (error: DomainError): void => {
     failure ??= error;
-    killGroup(child);
+    signalGroup(child, 'SIGKILL');
   };
   const tooMuch = (): void => abort(new OutputLimitExceeded(`${lineOf(command)}: more than ${limit} bytes of output.`));
   const tooLate = (): void =>

@@ -34,7 +34,7 @@ export const startByFork: StartProgram = (program, args) => {
 };
 
 /** Sends a signal to a program, and to the processes that it has started. */
-export function signalGroup({ pid }: StartedProgram, signal: NodeJS.Signals): void {
+export function signalGroup({ pid }: { readonly pid?: number | undefined }, signal: NodeJS.Signals): void {
   try {
     if (pid !== undefined) process.kill(-pid, signal);
   } catch {

@@ -6,6 +6,7 @@ import { ProgramUnits, type UnitOptions } from './program-units.js';
 import { isOutdated } from './outdated.js';
 import { openLog } from './process-log.js';
 import { waitForSignalHandler } from './signal-handlers.js';
+import { signalGroup } from '../command/start-program.js';
 
 /**
  * A process that keeps running when the current process exits. Its start time distinguishes it from a later process
@@ -102,12 +103,7 @@ export class BackgroundProcesses {
 
   /** Sends a signal to the whole process group, unless the process has ended. */
   async signal(target: BackgroundProcess, signal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
-    if (!(await this.isAlive(target))) return;
-    try {
-      process.kill(-target.pid, signal);
-    } catch {
-      // The process has just exited.
-    }
+    if (await this.isAlive(target)) signalGroup(target, signal);
   }
 
   /** Signals only the process, not its children, to reload its configuration or to stop gracefully. */

@@ -4,6 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { DomainError, messageOf } from '#libs/errors';
 import { openLog, sizeOf, tailLog } from './process-log.js';
 import { wrapCommand, type CommandLine, type RunAs } from './run-as.js';
+import { signalGroup } from '../command/start-program.js';
 
 /** How to start a long-running program and detect that it is ready. */
 export interface SupervisedProcessOptions extends RunAs {
@@ -187,14 +188,14 @@ export class SupervisedProcess {
     if (child?.pid === undefined) return;
     const gone = once(child, 'exit');
     if (child.exitCode !== null || child.signalCode !== null) return;
-    if (signal === 'SIGKILL') killGroup(child.pid);
+    if (signal === 'SIGKILL') signalGroup(child, 'SIGKILL');
     else child.kill(signal);
     const inTime = await Promise.race([
       gone.then(() => true),
       sleep(signal === 'SIGKILL' ? LAST_BACKOFF_MS : patienceMs, false, { ref: false }),
     ]);
     if (!inTime) {
-      killGroup(child.pid);
+      signalGroup(child, 'SIGKILL');
       await gone;
     }
   }
@@ -203,12 +204,4 @@ export class SupervisedProcess {
 /** Returns false if the signal was aborted before or during the pause. */
 async function pauseUnless(signal: AbortSignal, ms: number): Promise<boolean> {
   return sleep(ms, true, { signal }).catch(() => false);
-}
-
-function killGroup(pid: number): void {
-  try {
-    process.kill(-pid, 'SIGKILL');
-  } catch {
-    // The whole group has ended already.
-  }
 }

@@ -6,6 +6,7 @@ import type { Duplex } from 'node:stream';
 import { messageOf } from '#libs/errors';
 import { FIXED_PATH } from '../command/command-runner.js';
 import { wrapCommand, type RunAs } from '../processes/run-as.js';
+import { signalGroup } from '../command/start-program.js';
 
 /**
  * The command that rsync uses as its connection. It relays both directions through file descriptor 3, which this
@@ -45,13 +46,7 @@ export async function runRsync(run: RsyncRun): Promise<Ending> {
     stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
   });
   const [input, output, errors, way] = child.stdio as unknown as [Duplex, Duplex, Duplex, Duplex];
-  const end = (): void => {
-    try {
-      if (child.pid !== undefined) process.kill(-child.pid, 'SIGKILL');
-    } catch {
-      // The process has already exited.
-    }
-  };
+  const end = (): void => signalGroup(child, 'SIGKILL');
   signal.addEventListener('abort', end, { once: true });
   let words = '';
   errors.setEncoding('utf8').on('data', (more: string) => (words = (words + more).slice(-SHOWN_OF_STDERR)));
