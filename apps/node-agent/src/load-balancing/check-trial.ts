@@ -11,6 +11,7 @@ import {
 import { messageOf } from '#libs/errors';
 import type { Clock } from '../shared/clock.js';
 import { oneLine } from '../shared/one-line.js';
+import { describeServer } from './director/describe-server.js';
 
 export interface TrialTools {
   readonly probe: (check: HealthCheckSpec, target: ProbeTarget) => Promise<ProbeResult>;
@@ -86,7 +87,7 @@ async function runProbe(
   const toProbe = (outcome: TrialOutcome, reason: string, result: Partial<ProbeResult> = {}): TrialProbe => ({
     check: check.name,
     kind: check.kind,
-    target: oneLine(placeOf(server.address, port), 200),
+    target: oneLine(describeServer({ address: server.address, port }), 200),
     outcome,
     reason: oneLine(reason, REASON_MAX),
     latencyMs: result.latencyMs ?? null,
@@ -129,5 +130,3 @@ function obstacleOf({ kind, path }: HealthCheckSpec, port: number): string | nul
   if (path === 'virtual-service') return 'the check goes through the virtual service, which does not exist yet';
   return port === 0 && kind !== 'icmp' ? 'neither the check nor the server names a port' : null;
 }
-
-const placeOf = (address: string, port: number): string => (port === 0 ? address : `${address} port ${port}`);

@@ -2,6 +2,7 @@ import type { DirectorVirtualService } from '#libs/contracts';
 import type { PoolDecision, PoolMemory } from '#libs/pool';
 import type { NewEvent } from '../../shared/new-event.js';
 import type { HealthChange } from './health/health-watch.js';
+import { describeServer } from './describe-server.js';
 
 /** Up to this many simultaneous changes in one service get an event each. More are combined into one event. */
 const MAX_SINGLE = 20;
@@ -22,7 +23,7 @@ function oneEvent({ service, server, from, health }: HealthChange): NewEvent {
   return {
     event: 'health-changed',
     severity: health.state === 'down' ? 'warning' : 'info',
-    subject: `${service.name} ${server.address} port ${server.port}`,
+    subject: `${service.name} ${describeServer(server)}`,
     message: `${from} → ${health.state}: ${health.reason}`,
     steps: [],
   };
@@ -79,7 +80,7 @@ export function drainedEvent(service: string, server: { readonly address: string
   return {
     event: 'drain-finished',
     severity: 'info',
-    subject: `${service} ${server.address} port ${server.port}`,
+    subject: `${service} ${describeServer(server)}`,
     message: 'No connections or persistent clients are left',
     steps: [],
   };
