@@ -54,7 +54,10 @@ describe('the import of an account', { timeout: 400_000 }, () => {
   it('publishes no page while a database is missing, is not called done, and resumes after the failure', async () => {
     node.before = (type) => (type === 'cpanel.import' ? Promise.reject(new Error('The dump is damaged.')) : undefined);
     expect(
-      await cli('accounts import /srv/imports/cpmove-acme.tar.gz --plan roomy --name Staff.Acme.example=team', 6),
+      await cli(
+        `accounts import ${node.directory}/imports/cpmove-acme.tar.gz --plan roomy --name Staff.Acme.example=team`,
+        6,
+      ),
     ).toContain('Load the databases of acme.example: web-a: The dump is damaged.');
     expect([(await findImport('cpmove-acme.tar.gz'))?.state, readdirSync(homeOf('acme', 'html'))]).toEqual([
       'failed',

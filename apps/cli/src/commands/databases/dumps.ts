@@ -1,7 +1,7 @@
-import { statSync } from 'node:fs';
-import { basename, resolve } from 'node:path';
+import { existsSync, statSync } from 'node:fs';
+import { basename, dirname, resolve } from 'node:path';
 import type { Command } from 'commander';
-import { toPlainFileName, unwrap } from '#libs/api-client';
+import { unwrap } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import { type ChangeAnswer, type ChangeOptions, idempotent, reportChange, WAIT_OPTION } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
@@ -10,7 +10,14 @@ import { KindRequests } from '../../kinds/kind-requests.js';
 import { safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import type { Session } from '../../session.js';
-import { downloadFile, isLocalPath, type RemoteFile, SITE_FILE, uploadFile } from '../sites/files/transfers.js';
+import {
+  downloadFile,
+  isLocalPath,
+  nameUniquely,
+  type RemoteFile,
+  SITE_FILE,
+  uploadFile,
+} from '../sites/files/transfers.js';
 import { siteOf } from '../sites/lookup/find-site.js';
 
 interface DumpOptions extends ChangeOptions {
@@ -43,23 +50,21 @@ export function addDumps(databases: Command, sessionOf: SessionOf, prompt: Promp
     .description("write a dump into the import directory of the database's node, or download it to a target")
     .action(async (site: string, name: string, target: string | undefined, options: DumpOptions, command: Command) => {
       const session = sessionOf(command);
-      if (target !== undefined && statSync(target, { throwIfNoEntry: false })?.isFile() === true)
-        throw new UsageError(`${target} already exists.`);
+      if (target !== undefined) assertFreeTarget(target);
       const params = await findDatabase(session, site, name);
       const answer =
         target !== undefined || isInSite(options)
           ? await session.api.POST('/api/v1/databases/{id}/site-dumps', { params, body: await readLogin(options) })
           : await session.api.POST('/api/v1/databases/{id}/dump', { params });
-      const waiting = target === undefined ? options : { wait: options.wait ?? DUMP_SECONDS };
+      const waiting =
+        target === undefined ? options : { wait: typeof options.wait === 'string' ? options.wait : DUMP_SECONDS };
       const { file } = await reportTransfer(session, unwrap(answer).body, waiting);
       if (target === undefined || file === undefined) return;
       const dump = await locateDump(session, site, basename(file));
       // The report is on standard output, so a target of "-" is only a name.
       await downloadFile(session, dump, resolve(target), false);
       if (isInSite(options)) return;
-      const removal = { params: { path: { id: dump.id } }, body: { paths: [dump.path] } };
-      unwrap(await session.api.POST('/api/v1/sites/{id}/files/remove', removal));
-      session.printer.note('Its copy in the site was deleted.');
+      await removeCopy(session, dump);
     });
 
   withPlaceOptions(databases.command('import <site> <name> <file>'))
@@ -67,17 +72,33 @@ export function addDumps(databases: Command, sessionOf: SessionOf, prompt: Promp
     .action(async (site: string, name: string, source: string, options: DumpOptions, command: Command) => {
       const session = sessionOf(command);
       const [params, login] = [await findDatabase(session, site, name), await readLogin(options)];
-      const file = isLocalPath(source) ? toPlainFileName(basename(source)) : source;
+      const file = isLocalPath(source) ? nameUniquely(source) : source;
       if (isLocalPath(source)) await uploadFile(session, source, await locateDump(session, site, file), true);
       const answer =
         isLocalPath(source) || isInSite(options)
           ? await session.api.POST('/api/v1/databases/{id}/site-dumps/import', { params, body: { ...login, file } })
           : await session.api.POST('/api/v1/databases/{id}/import', { params, body: { file } });
       await reportTransfer(session, unwrap(answer).body, options);
+      // Without --wait, the node is still reading the file.
+      if (isLocalPath(source) && options.wait !== undefined && !isInSite(options))
+        await removeCopy(session, await locateDump(session, site, file));
     });
 }
 
 const isInSite = ({ inSite, databaseUser }: DumpOptions): boolean => inSite === true || databaseUser !== undefined;
+
+/** A dump can take an hour, so its target is checked first. */
+function assertFreeTarget(target: string): void {
+  const directory = target.endsWith('/') ? target : dirname(target);
+  if (!existsSync(directory)) throw new UsageError(`The directory ${directory} does not exist.`);
+  if (existsSync(target) && !statSync(target).isDirectory()) throw new UsageError(`${target} already exists.`);
+}
+
+async function removeCopy(session: Session, { id, path }: RemoteFile): Promise<void> {
+  const removal = { params: { path: { id } }, body: { paths: [path] } };
+  unwrap(await session.api.POST('/api/v1/sites/{id}/files/remove', removal));
+  session.printer.note(safeText(`Deleted the temporary copy ${path}.`));
+}
 
 async function findDatabase(session: Session, site: string, name: string) {
   return { path: { id: await new KindRequests(session, kindOf('database'), site).findId(name) }, header: idempotent() };

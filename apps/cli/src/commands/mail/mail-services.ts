@@ -140,7 +140,7 @@ function printBlocks({ printer }: Session, view: Schemas['LoginBlocksView']): vo
   if (view.blocks.length === 0) printer.note('No IP address is blocked.');
 }
 
-async function requireMailService(session: Session): Promise<Service> {
+export async function requireMailService(session: Session): Promise<Service> {
   const service = await findMailService(session);
   if (service === undefined) throw new DomainError('not-found', 'The cluster has no mail service.');
   return service;

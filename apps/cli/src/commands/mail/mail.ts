@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { type Schemas, unwrap } from '#libs/api-client';
+import { DomainError } from '#libs/errors';
 import { kindOf } from '#libs/kinds';
 import { idempotent } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
@@ -9,10 +10,11 @@ import { addKindCommands } from '../../kinds/kind-commands.js';
 import type { Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import type { Session } from '../../session.js';
+import { isLocalPath, uploadSource } from '../sites/files/transfers.js';
 import { siteOf } from '../sites/lookup/find-site.js';
 import { addDomainVerbs } from './mail-domains.js';
 import { addMailRelayVerbs } from './mail-relays.js';
-import { addMailServiceVerbs, addQueueVerbs } from './mail-services.js';
+import { addMailServiceVerbs, addQueueVerbs, requireMailService } from './mail-services.js';
 import { addMailboxTools } from './mailbox-tools.js';
 
 const IMPORT_SECONDS = 6 * 3600;
@@ -59,8 +61,15 @@ export function addMailboxVerbs(mailboxes: Command, sessionOf: SessionOf, prompt
     .description('import the mailboxes, messages and forwarders of a full cPanel backup')
     .action(async (site: string, source: string, _options: object, command: Command) => {
       const session = sessionOf(command);
-      await importMail(session, (await siteOf(session, site)).body.id, source);
+      const { id } = (await siteOf(session, site)).body;
+      await importMail(session, id, isLocalPath(source) ? await uploadToMailNode(session, source) : source);
     });
+}
+
+async function uploadToMailNode(session: Session, local: string): Promise<string> {
+  const { holder, reason } = (await requireMailService(session)).status;
+  if (holder === null) throw new DomainError('conflict', `No node runs the mail service. ${reason}`);
+  return uploadSource(session, local, holder, {});
 }
 
 /** Always waits, because the log of the operation says what was skipped. */

@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { basename } from 'node:path';
+import { basename, dirname } from 'node:path';
 import type { Command } from 'commander';
 import { type Schemas, unwrap, toPlainFileName } from '#libs/api-client';
 import { DomainError } from '#libs/errors';
@@ -138,6 +138,8 @@ async function importAccounts(
     // A path may also be what the shell has completed in the import directory.
     const copies = present.filter(({ name }) => name === basename(path));
     const local = isLocalPath(path) ? await stat(path).catch(() => null) : null;
+    const isOnNode = path === `${basename(path)}/` || nodes.some(({ directory }) => directory === dirname(path));
+    if (isLocalPath(path) && local === null && !isOnNode) throw new UsageError(`The file ${path} cannot be read.`);
     const node = (copies[0] ?? nodes[0])?.node;
     if (
       local?.isFile() === true &&

@@ -5,7 +5,7 @@ import type { SessionOf } from '../../cli.js';
 import { sizeText } from '../../output/sizes.js';
 import type { Column } from '../../output/table.js';
 import type { Session } from '../../session.js';
-import { isLocalPath, uploadSource } from '../sites/files/transfers.js';
+import { isLocalPath, nameUniquely, uploadSource } from '../sites/files/transfers.js';
 import { siteOf } from '../sites/lookup/find-site.js';
 import { findMailService } from '../mail/mail-services.js';
 import { importMail } from '../mail/mail.js';
@@ -78,11 +78,21 @@ export function addImports(noun: Command, sessionOf: SessionOf): void {
     });
 }
 
-/** Uploads a source that is on this computer to the node that will import it. Returns its name there. */
-async function provideSource(session: Session, id: string, source: string, options: ChangeOptions): Promise<string> {
+/** Uploads a source that is on this computer to each node that imports a part of it. Returns its name there. */
+async function provideSource(session: Session, id: string, source: string, options: ImportOptions): Promise<string> {
   if (!isLocalPath(source)) return source;
   const answer = await session.api.POST('/api/v1/sites/{id}/import/examine', { params: { path: { id } }, body: {} });
-  return uploadSource(session, source, unwrap(answer).body.node, options);
+  const nodes = [unwrap(answer).body.node, ...(options.cpanel === true ? await listDataNodes(session, options) : [])];
+  const name = nameUniquely(source);
+  for (const node of new Set(nodes)) await uploadSource(session, source, node, options, name);
+  return name;
+}
+
+/** Returns the nodes that serve the databases and the mail. */
+async function listDataNodes(session: Session, { service }: ImportOptions): Promise<string[]> {
+  const { items } = unwrap(await session.api.GET('/api/v1/database-services')).body;
+  const writers = items.filter(({ name }) => name === (service ?? name)).map(({ status }) => status.writer);
+  return [...writers, (await findMailService(session))?.status.holder].filter((name) => typeof name === 'string');
 }
 
 /** Always waits, because the pages must not be served before their data is there. WordPress would offer its installer. */

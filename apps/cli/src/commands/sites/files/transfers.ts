@@ -87,12 +87,12 @@ export async function downloadFile(session: Session, remote: RemoteFile, to: str
   session.printer.note(safeText(`Downloaded ${target}.`));
 }
 
-/** All sites share the import directory, so another file of the same name must not replace one that an import waits for. */
-function nameUniquely(local: string): string {
+/** Names an upload so that it can replace only an earlier upload of the same file. */
+export function nameUniquely(local: string): string {
   const found = statSync(local, { throwIfNoEntry: false });
   const identity = [hostname(), resolve(local), found?.size, found?.mtimeMs].join();
   const mark = createHash('sha256').update(identity).digest('hex').slice(0, 8);
-  return toPlainFileName(basename(local)).replace(/(\.tar)?(\.\w+)?$/, `-${mark}$&`);
+  return toPlainFileName(basename(local)).replace(/(\.tar|\.sql)?(\.\w+)?$/i, `-${mark}$&`);
 }
 
 /** Uploads the source of an import into a node's import directory, and returns its name there. */
