@@ -151,6 +151,12 @@ export function reportSaved(session: Session, answer: unknown, options: ChangeOp
   else reportStoredChange(session, answer, options);
 }
 
+/** Reports an action that is complete at once. `-o wide` shows the whole object instead. */
+export function reportDone({ printer }: Session, answer: unknown, sentence: string): void {
+  if (printer.isBrief) printer.summary(answer, safeText(sentence));
+  else printer.object(answer);
+}
+
 /** Returns the timeout of `--wait` in seconds. */
 export function secondsOf(wait: boolean | string): number {
   if (typeof wait === 'boolean') return WAIT_SECONDS;

@@ -114,7 +114,9 @@ export function placeOf(pointer: string, command: Command | null): string {
     `<${field}>`,
   ];
   // An option with exactly the field's name takes precedence over the table above.
-  const own = [optionOf(field), ...candidates].find((place) => known.has(place));
+  const own = [optionOf(field.replace(/Megabytes$/, '')), optionOf(field), ...candidates].find((place) =>
+    known.has(place),
+  );
   return own ?? pointer;
 }
 

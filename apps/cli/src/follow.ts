@@ -58,12 +58,12 @@ export async function followOperation(first: Operation, seconds: number, followe
   throw new OperationFailed(`${operation.title}: ${why}`, operation.error?.hint ?? undefined);
 }
 
-/** A change of the configuration shows only the steps that are held up. A longer job also shows what it does. */
+/** A change of the configuration shows only the steps that are held up or unusual. A longer job also shows what it does. */
 function omitRoutine(operation: Operation): Operation {
   const isConfigurationChange = operation.steps[0]?.name === 'store';
   const steps = operation.steps.filter(({ name, state, detail }) =>
     isConfigurationChange
-      ? state === 'pending' || state === 'failed' || (state === 'skipped' && name !== 'apply')
+      ? state === 'pending' || state === 'failed' || (state !== 'succeeded' && name !== 'apply')
       : state !== 'succeeded' || (detail !== null && !ROUTINE_DETAIL.test(detail)),
   );
   return { ...operation, steps, log: operation.log.filter(({ line }) => !ROUTINE_LINE.test(line)) };

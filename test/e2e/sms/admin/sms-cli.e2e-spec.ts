@@ -174,7 +174,7 @@ describe('directorate sms', () => {
 
   it('sends alarm notifications by SMS', async () => {
     await done('alarms', 'notification', 'update', '--phones', '07700 900999', '--min-severity', 'error', '--enable');
-    expect(await done('alarms', 'notification', 'show')).toMatch(/phones +447700900999/);
+    expect(await done('alarms', 'notification', 'show')).toMatch(/Phones +447700900999/);
     expect(await done('alarms', 'notification', 'test')).toMatch(/\+447700900999 +yes +Queued/);
     const notification = (...args: string[]): Promise<string> => done('alarms', 'notification', ...args);
     expect(await notification('test', '--channel', 'mail')).not.toContain('Queued');

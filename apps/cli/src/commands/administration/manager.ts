@@ -1,7 +1,14 @@
 import { writeFileSync } from 'node:fs';
 import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import { asChange, changeQuery, idempotent, reportStoredChange, type ChangeOptions } from '../../change.js';
+import {
+  asChange,
+  changeQuery,
+  idempotent,
+  reportSaved,
+  reportStoredChange,
+  type ChangeOptions,
+} from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { OperationFailed } from '../../exit-codes.js';
 import type { Session } from '../../session.js';
@@ -38,7 +45,7 @@ export function addManager(program: Command, sessionOf: SessionOf): void {
         params,
         body: { spec: { minTlsVersion: options.minTls } },
       });
-      reportStoredChange(session, unwrap(answer).body, options);
+      reportSaved(session, unwrap(answer).body, options, 'the minimum TLS version');
     });
 
   addCertificate(noun, sessionOf);

@@ -1,6 +1,13 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import { asControlledChange, controlledQuery, idempotent, reportChange, type ControlledOptions } from '../../change.js';
+import {
+  reportDone,
+  asControlledChange,
+  controlledQuery,
+  idempotent,
+  reportChange,
+  type ControlledOptions,
+} from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { listAll } from '../../lookup.js';
 import { wholeNumber } from '../../options.js';
@@ -96,7 +103,8 @@ export function addRevisions(program: Command, sessionOf: SessionOf): void {
     .action(async (number: number, _options: unknown, command: Command) => {
       const session = sessionOf(command);
       const params = { path: { number }, header: idempotent() };
-      session.printer.object(unwrap(await session.api.POST('/api/v1/revisions/{number}/confirm', { params })).body);
+      const { body } = unwrap(await session.api.POST('/api/v1/revisions/{number}/confirm', { params }));
+      reportDone(session, body, `Confirmed revision ${number}.`);
     });
 
   addSettings(noun, sessionOf);

@@ -45,7 +45,7 @@ export function addDirectorSettings(program: Command, sessionOf: SessionOf): voi
     .option('--node <name>', 'show the settings of one director')
     .action(async ({ node }: { readonly node?: string }, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object((await settingsOf(session, node)).body);
+      session.printer.show((await settingsOf(session, node)).body);
     });
 
   asControlledChange(noun.command('update'))

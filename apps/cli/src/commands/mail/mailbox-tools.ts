@@ -55,7 +55,8 @@ export function addMailboxTools(mailboxes: Command, sessionOf: SessionOf, prompt
       const params = { path: { id: (await siteOf(session, site)).body.id }, header: idempotent() };
       const answer = await session.api.POST('/api/v1/sites/{id}/stored-mail/erase', { params, body: { address } });
       const { operation } = unwrap(answer).body;
-      if (operation !== null) await session.follow(operation, ERASE_SECONDS);
+      if (operation !== null) await session.follow(operation, ERASE_SECONDS, { isBrief: session.printer.isBrief });
+      session.printer.note(`Erased the messages of ${address}.`);
     });
   mailboxes
     .command('fetch <site> <host> [address]')

@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import { asChange, changeQuery, idempotent, reportChange, type ChangeOptions } from '../../change.js';
+import { reportDone, asChange, changeQuery, idempotent, reportChange, type ChangeOptions } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
 import { listAll, type ListOptions } from '../../lookup.js';
 import { asList } from '../../options.js';
@@ -88,6 +88,7 @@ export function addCommands(program: Command, sessionOf: SessionOf): void {
     .action(async (id: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
       const params = { path: { id }, header: idempotent() };
-      session.printer.object(unwrap(await session.api.POST('/api/v1/commands/{id}/cancel', { params })).body);
+      const { body } = unwrap(await session.api.POST('/api/v1/commands/{id}/cancel', { params }));
+      reportDone(session, body, `Cancelled the command ${id}.`);
     });
 }

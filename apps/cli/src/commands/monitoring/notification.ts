@@ -43,7 +43,7 @@ export function addNotification(alarms: Command, sessionOf: SessionOf, prompt: P
     .description('show the notification settings')
     .action(async (_options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object(unwrap(await session.api.GET('/api/v1/alarms/notification')).body);
+      session.printer.show(unwrap(await session.api.GET('/api/v1/alarms/notification')).body);
     });
 
   const update = asChange(noun.command('update'))

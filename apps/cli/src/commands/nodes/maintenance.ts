@@ -6,7 +6,7 @@ import {
   idempotent,
   reportChange,
   reportChangeWithHint,
-  reportStoredChange,
+  reportSaved,
   type ChangeOptions,
 } from '../../change.js';
 import type { SessionOf } from '../../cli.js';
@@ -75,7 +75,7 @@ export function addMaintenance(program: Command, sessionOf: SessionOf): void {
       const { etag } = unwrap(await session.api.GET('/api/v1/nodes/{id}/maintenance', { params: { path } }));
       const params = { path, header: { 'If-Match': etag }, query: changeQuery(options) };
       const answer = await session.api.PATCH('/api/v1/nodes/{id}/maintenance', { params, body: timerOf(options) });
-      reportStoredChange(session, unwrap(answer).body, options);
+      reportSaved(session, unwrap(answer).body, options, `the maintenance of ${node}`);
     });
 
   asChange(noun.command('end <node>'))

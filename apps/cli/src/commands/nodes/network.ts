@@ -35,7 +35,7 @@ export function addNodeNetwork(
     .action(async (node: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
       const params = { path: { id: await nodeIdOf(session, node) } };
-      session.printer.object(unwrap(await session.api.GET('/api/v1/nodes/{id}/network', { params })).body);
+      session.printer.show(unwrap(await session.api.GET('/api/v1/nodes/{id}/network', { params })).body);
     });
 
   noun

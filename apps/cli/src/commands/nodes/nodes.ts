@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import {
+  reportDone,
   asChange,
   changeQuery,
   idempotent,
@@ -195,7 +196,8 @@ function addReadmit(noun: Command, sessionOf: SessionOf): void {
     .action(async (name: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
       const params = { path: { id: await nodeIdOf(session, name) }, header: idempotent() };
-      session.printer.object(unwrap(await session.api.POST('/api/v1/nodes/{id}/readmit', { params })).body);
+      const { body } = unwrap(await session.api.POST('/api/v1/nodes/{id}/readmit', { params }));
+      reportDone(session, body, `Readmitted ${name}.`);
     });
 }
 

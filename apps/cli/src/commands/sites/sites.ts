@@ -205,7 +205,10 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
   addImports(noun, sessionOf);
   addCompare(noun, sessionOf);
   addMoves(noun, sessionOf);
-  return noun.addHelpText('after', '\nSee also the commands "databases", "mail", "dns" and "backups" of directorate.');
+  return noun.addHelpText(
+    'after',
+    '\nSee also the commands "files", "databases", "mail", "dns" and "backups" of directorate.',
+  );
 }
 
 /** Adds the flags that `add` and `update` share, in groups. */

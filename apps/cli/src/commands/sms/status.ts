@@ -173,7 +173,7 @@ function addSettings(sms: Command, sessionOf: SessionOf): void {
     .description('show the settings')
     .action(async (_options: unknown, command: Command) => {
       const session = sessionOf(command);
-      session.printer.object(unwrap(await session.api.GET('/api/v1/sms/settings')).body);
+      session.printer.show(unwrap(await session.api.GET('/api/v1/sms/settings')).body);
     });
 
   const update = asControlledChange(noun.command('update'))

@@ -41,7 +41,7 @@ export function addShell(noun: Command, sessionOf: SessionOf): void {
     .action(async (name: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
       const params = { path: { id: (await siteOf(session, name)).body.id } };
-      session.printer.object(unwrap(await session.api.GET('/api/v1/sites/{id}/shell', { params })).body);
+      session.printer.show(unwrap(await session.api.GET('/api/v1/sites/{id}/shell', { params })).body);
     });
 
   noun
