@@ -1,6 +1,8 @@
+import { queryOptions } from '@tanstack/react-query';
 import { ApiProblem, problemFrom } from '#libs/api-client/browser';
 import { texts } from '../texts/index.js';
 import { answerOf, api, readCsrfToken } from './client.js';
+import { WORK_EVENT } from './session.js';
 
 export interface UploadOptions {
   /** The ETag of the file to replace, or `*`. Without it, the file must be new. */
@@ -9,7 +11,7 @@ export interface UploadOptions {
   readonly onProgress?: (sentBytes: number) => void;
 }
 
-/** A browser shows a refusal only after it has sent the whole file, so a larger one is announced first. */
+/** Browsers report an error only after sending the whole file, so files above this size are checked first. */
 const UNANNOUNCED_BYTES = 4 * 2 ** 20;
 
 export const siteFileUrl = (siteId: string, path: string): string =>
@@ -17,6 +19,15 @@ export const siteFileUrl = (siteId: string, path: string): string =>
 
 export const importFileUrl = (nodeId: string, name: string): string =>
   `${'/api/v1/nodes/{id}/import-files/content'.replace('{id}', nodeId)}?path=${encodeURIComponent(name)}`;
+
+export const importFilesQuery = (id: string) =>
+  queryOptions({
+    queryKey: ['import-files', id],
+    queryFn: () => answerOf(api.GET('/api/v1/nodes/{id}/import-files', { params: { path: { id } } })),
+    gcTime: 0,
+    retry: false,
+    meta: { isStill: true },
+  });
 
 /** Uploads a file, and returns its ETag. It waits while the user is over the rate limit. */
 export async function uploadFile(url: string, contents: Blob, options: UploadOptions): Promise<string | null> {
@@ -62,7 +73,10 @@ function put(url: string, contents: Blob | null, options: UploadOptions): Promis
     request.responseType = 'json';
     request.setRequestHeader('x-csrf-token', readCsrfToken() ?? '');
     if (replaces !== undefined) request.setRequestHeader('if-match', replaces);
-    request.upload.addEventListener('progress', ({ loaded }) => onProgress?.(loaded));
+    request.upload.addEventListener('progress', ({ loaded }) => {
+      window.dispatchEvent(new Event(WORK_EVENT));
+      onProgress?.(loaded);
+    });
     request.addEventListener('loadend', () => {
       signal?.removeEventListener('abort', abort);
       if (request.status === 0) reject(describeProblem(texts.files.interrupted));
@@ -72,7 +86,7 @@ function put(url: string, contents: Blob | null, options: UploadOptions): Promis
   });
 }
 
-/** Makes an error that the panel has found look like a refusal, and not like a lost connection. */
+/** Wraps a message in an `ApiProblem`, because `ProblemCard` shows any other error as a lost connection. */
 export const describeProblem = (message: string): ApiProblem =>
   new ApiProblem(400, 'invalid-input', message, undefined, [], undefined);
 

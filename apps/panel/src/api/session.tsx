@@ -3,6 +3,9 @@ import { createContext, useContext, useEffect, type ReactElement, type ReactNode
 import { ApiProblem, problemFrom, type Schemas } from '#libs/api-client/browser';
 import { answerOf, api, holdRequests, rememberCsrfToken, onUnauthenticated } from './client.js';
 
+/** Send this to `window` during long work, such as an upload, so that the user does not count as inactive. */
+export const WORK_EVENT = 'directorate-work';
+
 export type Session = Schemas['SessionView'] & {
   /** The session ended without a logout. The page keeps the user's input until they log in again. */
   readonly hasEnded?: true;

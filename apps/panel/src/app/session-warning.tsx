@@ -1,9 +1,9 @@
 import { lazy, Suspense, useEffect, useRef, useState, type ReactElement } from 'react';
-import { useEndSession, useLogOut, useSession } from '../api/session.js';
+import { useEndSession, useLogOut, useSession, WORK_EVENT } from '../api/session.js';
 import { endingOf, type Ending } from './session-end.js';
 
 const SessionDialog = lazy(async () => ({ default: (await import('./session-dialog.js')).SessionDialog }));
-const TOUCHES = ['pointerdown', 'keydown', 'wheel'] as const;
+const TOUCHES = ['pointerdown', 'keydown', 'wheel', WORK_EVENT] as const;
 
 /**
  * Warns an inactive user and then ends the session. The manager cannot detect inactivity, because the page's polling

@@ -23,8 +23,10 @@ export class ImportSources {
     private readonly transactor: Transactor,
   ) {}
 
+  /** Storage nodes come first, because clients upload to the first node, and a director may have little space. */
   async list(actor: Actor): Promise<NodeBackupsView[]> {
     const nodes = (await this.reports.readAll()).filter((node) => node.report !== null && !isOutdated(node));
+    nodes.sort((one, other) => rankForUpload(one) - rankForUpload(other));
     const answers = await Promise.allSettled(nodes.map((node) => this.listOn(actor, node)));
     return answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
   }
@@ -76,4 +78,9 @@ export class ImportSources {
     const { folder: directory, sources } = importAnswer.parse(answer);
     return { node: machineName, directory, sources };
   }
+}
+
+function rankForUpload({ roles }: ReportingNode): number {
+  if (roles.includes('storage')) return 0;
+  return roles.includes('app-server') ? 1 : 2;
 }

@@ -83,7 +83,9 @@ export function TransferDialog({ what, siteId, database, onClose }: TransferDial
       )}
       {what === 'import' && (
         <>
-          {urlOf !== null && <SourceUpload key={place} urlOf={urlOf} onChange={setFile} />}
+          {urlOf !== null && (
+            <SourceUpload key={place} pointer="/file" urlsOf={(dump) => [urlOf(dump)]} onChange={setFile} />
+          )}
           <TextField
             label={t.file}
             help={t.fileHelp(place)}

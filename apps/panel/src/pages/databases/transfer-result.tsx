@@ -1,6 +1,6 @@
 import { Alert, Button, Modal, ModalBody, ModalFooter, ModalHeader, Spinner } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
-import { type ReactElement, useId } from 'react';
+import { type ReactElement, useId, useState } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { operationQuery } from '../../api/machines.js';
 import { useTrackOperation } from '../../changes/changes.js';
@@ -23,7 +23,10 @@ interface Transferred {
 const t = texts.databases;
 
 /** Follows a dump or an import, and offers the dump that it has written. */
-export function TransferResult({ what, started, urlOf, onClose }: TransferResultProps): ReactElement {
+export function TransferResult({ what, started, onClose, ...props }: TransferResultProps): ReactElement {
+  // After a failover, the dump is still on the node that has written it.
+  const [urlAtStart] = useState(() => props.urlOf);
+  const urlOf = urlAtStart ?? props.urlOf;
   const id = useId();
   const trackOperation = useTrackOperation();
   const { title, state, finishedAt, error, result } = useQuery(operationQuery(started.id)).data ?? started;

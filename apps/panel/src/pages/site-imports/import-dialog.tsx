@@ -2,7 +2,9 @@ import { Alert, Button, Checkbox, DescriptionList, FormSelect, FormSelectOption 
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import { kindOf } from '#libs/kinds';
 import { answerOf, api } from '../../api/client.js';
+import { kindQuery } from '../../api/kinds.js';
 import { texts } from '../../texts/index.js';
 import { Field } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
@@ -25,7 +27,15 @@ const useExamination = (id: string, body: Schemas['ExamineImport'], isWanted = t
     staleTime: Infinity,
     gcTime: 0,
     retry: false,
+    meta: { isStill: true },
   });
+
+/** Returns the nodes that serve the databases and the mail. Each reads its part of a backup from its own disk. */
+function useDataNodes(): (string | null)[] {
+  const databases = useQuery(kindQuery<Schemas['DatabaseServiceView']>(kindOf('database-service'))).data?.items ?? [];
+  const mail = useQuery(kindQuery<Schemas['MailServiceView']>(kindOf('mail-service'))).data?.items ?? [];
+  return [...databases.map(({ status }) => status.writer), ...mail.map(({ status }) => status.holder)];
+}
 
 /** Shows which files would be imported and which would be left out. */
 function Plan({ plan, roomBytes }: { plan: Schemas['ImportPlanView']; roomBytes: number | null }): ReactElement {
@@ -65,6 +75,7 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
   const [part, setPart] = useState<'files' | 'cpanel' | 'mail'>('files');
   const ready = useExamination(id, {});
   const examined = useExamination(id, { source, ...(from === '' ? {} : { from }) }, source !== '' && part === 'files');
+  const dataNodes = useDataNodes();
   const queries = useQueryClient();
   const { trackOperation } = useToasts();
   const plan = part === 'files' ? (examined.data?.plan ?? null) : null;
@@ -99,6 +110,20 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
         </Button>
       }
     >
+      <Checkbox
+        id="import-account"
+        label={t.account}
+        description={t.accountHelp}
+        isChecked={part === 'cpanel'}
+        onChange={(_, isOn) => setPart(isOn ? 'cpanel' : 'files')}
+      />
+      <Checkbox
+        id="import-mail"
+        label={t.mail}
+        description={t.mailHelp}
+        isChecked={part === 'mail'}
+        onChange={(_, isOn) => setPart(isOn ? 'mail' : 'files')}
+      />
       <Loaded query={ready}>
         {({ folder, node, sources }) => (
           <Field label={t.source} help={t.where(folder, node)} pointer="/source" isRequired>
@@ -123,25 +148,12 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
         )}
       </Loaded>
       <ImportUpload
-        nodeName={ready.data?.node}
+        pointer="/source"
+        nodeNames={ready.data === undefined ? [] : [ready.data.node, ...(part === 'files' ? [] : dataNodes)]}
         onChange={(name) => {
           choose(name);
           if (name !== '') void ready.refetch();
         }}
-      />
-      <Checkbox
-        id="import-account"
-        label={t.account}
-        description={t.accountHelp}
-        isChecked={part === 'cpanel'}
-        onChange={(_, isOn) => setPart(isOn ? 'cpanel' : 'files')}
-      />
-      <Checkbox
-        id="import-mail"
-        label={t.mail}
-        description={t.mailHelp}
-        isChecked={part === 'mail'}
-        onChange={(_, isOn) => setPart(isOn ? 'mail' : 'files')}
       />
       {plan !== null && plan.choices.length > 1 && (
         <Field label={t.pages} help={t.pagesHelp} pointer="/from" isRequired>

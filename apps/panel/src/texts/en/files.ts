@@ -86,6 +86,11 @@ export const files = {
     tooLarge: 'Only files of up to 4 MiB can be edited here. Download it instead.',
     unencodable: (character: string, encoding: string) =>
       `The file was not saved, because its encoding, ${encoding}, has no “${character}”.`,
+    imports: {
+      title: 'Import directory',
+      about: 'Uploaded archives and database dumps stay on this node until you delete them.',
+      removeWhy: 'This cannot be undone. Backups do not include the import directory.',
+    },
     fromComputer: 'Upload from this computer',
     uploadOf: (name: string) => `Upload of ${name}`,
   },

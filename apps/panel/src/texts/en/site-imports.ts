@@ -15,9 +15,10 @@ export const siteImports = {
     choose: 'Choose …',
     option: (name: string, size: string | null) => (size === null ? `${name} (directory)` : `${name} (${size})`),
     account: 'Import the databases and cron jobs of a cPanel backup instead of its files',
-    accountHelp: 'Do this before you import the files. The backup must also be on the node that serves the databases.',
+    accountHelp:
+      'Do this before you import the files. Tick this before you upload the backup, so that it also reaches the nodes of the databases and the mail.',
     mail: 'Import the mail of a cPanel backup instead of its files',
-    mailHelp: 'The backup must also be on the node that runs the mail service.',
+    mailHelp: 'A backup that you copy by hand must also be on the node that runs the mail service.',
     pages: 'Document root',
     pagesHelp: 'The source contains several candidates. Choose the one to import.',
     all: 'Everything',

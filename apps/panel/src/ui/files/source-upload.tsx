@@ -1,14 +1,18 @@
 import { Button, Progress } from '@patternfly/react-core';
 import { useMutation } from '@tanstack/react-query';
-import { type ReactElement, useEffect, useRef, useState } from 'react';
+import { type ReactElement, useContext, useEffect, useRef, useState } from 'react';
 import { ApiProblem, toPlainFileName } from '#libs/api-client/browser';
 import { uploadFile } from '../../api/files.js';
 import { texts } from '../../texts/index.js';
+import { EditedContext } from '../dialogs/faults.js';
 import { ProblemCard } from '../problem-card.js';
 import { FileButton } from './file-button.js';
 
 interface SourceUploadProps {
-  readonly urlOf: (name: string) => string;
+  /** The field of the form that names the file. */
+  readonly pointer: string;
+  /** Returns one URL for each copy that is needed. */
+  readonly urlsOf: (name: string) => readonly string[];
   /** Gets an empty name when an upload starts, so that the form cannot be sent with an earlier choice. */
   readonly onChange: (name: string) => void;
 }
@@ -16,8 +20,9 @@ interface SourceUploadProps {
 const t = texts.files;
 
 /** Uploads the dump or archive that a form needs. Closing the form cancels the upload. */
-export function SourceUpload({ urlOf, onChange }: SourceUploadProps): ReactElement {
-  const [sentBytes, onProgress] = useState(0);
+export function SourceUpload({ pointer, urlsOf, onChange }: SourceUploadProps): ReactElement {
+  const [sentBytes, setSentBytes] = useState(0);
+  const onEdited = useContext(EditedContext);
   const running = useRef<AbortController>(null);
   useEffect(() => {
     return () => running.current?.abort();
@@ -27,8 +32,13 @@ export function SourceUpload({ urlOf, onChange }: SourceUploadProps): ReactEleme
       const name = toPlainFileName(file.name);
       running.current = new AbortController();
       onChange('');
-      onProgress(0);
-      await uploadFile(urlOf(name), file, { replaces, onProgress, signal: running.current.signal });
+      onEdited(pointer);
+      setSentBytes(0);
+      const urls = urlsOf(name);
+      for (const [index, url] of urls.entries()) {
+        const onProgress = (bytes: number): void => setSentBytes((index * file.size + bytes) / urls.length);
+        await uploadFile(url, file, { replaces, onProgress, signal: running.current.signal });
+      }
       return name;
     },
     onSuccess: (name) => onChange(name),

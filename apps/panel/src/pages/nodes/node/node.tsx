@@ -5,6 +5,8 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
 import { maintenancesQuery, nodeQuery } from '../../../api/machines.js';
+import { useMay } from '../../../api/session.js';
+import { useUses } from '../../../api/uses.js';
 import { texts } from '../../../texts/index.js';
 import { ActionButton } from '../../../ui/action-button.js';
 import { MaintenanceDialog } from '../../../ui/maintenance/maintenance-dialog.js';
@@ -16,6 +18,7 @@ import { shownNodeState } from '../../../ui/shown-state.js';
 import { StateLabel } from '../../../ui/state-label.js';
 import { useToasts } from '../../../ui/toasts/toasts.js';
 import { NodeActivity } from './activity.js';
+import { NodeImportFiles } from './import-files.js';
 import { NodeNetwork } from './network.js';
 import { NodeOverview } from './overview.js';
 import { NodeServices } from './services.js';
@@ -78,6 +81,8 @@ function Content({ node }: { node: Node }): ReactElement {
   const navigate = useNavigate();
   const { data } = useQuery(maintenancesQuery);
   const maintenance = data?.items.find(({ nodeId }) => nodeId === node.id);
+  const mayImport = useMay('sites:write');
+  const hostsSites = useUses().hosting;
   const { status } = node;
   return (
     <div className="stack">
@@ -109,6 +114,11 @@ function Content({ node }: { node: Node }): ReactElement {
         {node.spec.roles.includes('director') && (
           <Tab eventKey="settings" title={<TabTitleText>{texts.node.settings}</TabTitleText>}>
             <NodeSettings nodeId={node.id} />
+          </Tab>
+        )}
+        {mayImport && (hostsSites || tab === 'imports') && (
+          <Tab eventKey="imports" title={<TabTitleText>{texts.files.imports.title}</TabTitleText>}>
+            <NodeImportFiles nodeId={node.id} />
           </Tab>
         )}
         <Tab eventKey="activity" title={<TabTitleText>{texts.node.activity}</TabTitleText>}>

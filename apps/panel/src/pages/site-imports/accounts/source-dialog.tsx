@@ -12,6 +12,7 @@ import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
 import { PemField } from '../../../ui/dialogs/pem-field.js';
 import { ImportUpload } from '../../../ui/files/import-upload.js';
 import { Loaded } from '../../../ui/page.js';
+import { locateBackups } from './locate-backups.js';
 
 const t = texts.accountImports;
 const SOURCES = [
@@ -67,16 +68,21 @@ export function SourceDialog({ onClose }: { onClose: () => void }): ReactElement
     queryFn: () => answerOf(api.POST('/api/v1/account-imports/sources')),
     staleTime: Infinity,
     gcTime: 0,
+    meta: { isStill: true },
   });
+  const nodeOfBackup = locateBackups(sources.data?.nodes ?? []);
+  const node = nodeOfBackup.get(backup) ?? '';
   return (
     <FormDialog
       title={t.addTitle}
       about={t.emptyWhy}
       submit={t.read}
-      isFit={kind === 'backup' ? backup !== '' : server.host !== '' && server.user !== ''}
+      isFit={kind === 'backup' ? node !== '' && !sources.isFetching : server.host !== '' && server.user !== ''}
       send={() =>
         answerOf(
-          api.POST('/api/v1/account-imports', { body: kind === 'backup' ? { backup } : { server: toServer(server) } }),
+          api.POST('/api/v1/account-imports', {
+            body: kind === 'backup' ? { backup, node } : { server: toServer(server) },
+          }),
         )
       }
       onDone={(begun) => {
@@ -98,9 +104,7 @@ export function SourceDialog({ onClose }: { onClose: () => void }): ReactElement
       ) : (
         <Loaded query={sources}>
           {({ nodes }) => {
-            const found = nodes.flatMap(({ node, sources: files }) =>
-              files.map(({ name }) => [name, t.backupOption(name, node)] as const),
-            );
+            const found = [...nodeOfBackup].map(([name, owner]) => [name, t.backupOption(name, owner)] as const);
             const help = t.backupHelp(nodes[0]?.directory ?? '/srv/imports');
             return (
               <>
@@ -109,11 +113,12 @@ export function SourceDialog({ onClose }: { onClose: () => void }): ReactElement
                   help={help}
                   pointer="/backup"
                   value={backup}
-                  options={[['', t.choose], ...new Map(found)]}
+                  options={[['', t.choose], ...found]}
                   onChange={setBackup}
                 />
                 <ImportUpload
-                  nodeName={nodes[0]?.node}
+                  pointer="/backup"
+                  nodeNames={[nodes[0]?.node]}
                   onChange={(name) => {
                     setBackup(name);
                     if (name !== '') void sources.refetch();

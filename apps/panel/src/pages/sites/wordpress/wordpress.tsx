@@ -15,7 +15,7 @@ const t = texts.wordpress;
 export type WordpressChoice = Pick<Schemas['InstallWordpress'], 'source' | 'adminEmail'>;
 type Secrets = Readonly<Record<string, string>>;
 
-export const DEFAULT_WORDPRESS: WordpressChoice = { source: 'wordpress.tar.gz', adminEmail: '' };
+export const DEFAULT_WORDPRESS: WordpressChoice = { source: '', adminEmail: '' };
 
 export const isComplete = ({ source, adminEmail }: WordpressChoice): boolean =>
   source !== '' && /^\S+@\S+\.\S+$/.test(adminEmail);
