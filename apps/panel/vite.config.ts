@@ -95,6 +95,10 @@ export default defineConfig({
     license: { fileName: 'licenses.md' },
     chunkSizeWarningLimit: 700,
     target: 'es2022',
-    rolldownOptions: { output: { codeSplitting: { groups: FILES } } },
+    rolldownOptions: {
+      // The texts use two helpers of this library, and would otherwise pull all its descriptors into `frame`.
+      treeshake: { moduleSideEffects: [{ test: /libs\/kinds\//, sideEffects: false }] },
+      output: { codeSplitting: { groups: FILES } },
+    },
   },
 });
