@@ -12,7 +12,7 @@ export interface Uses {
 
 const POLL_MS = 15_000;
 
-/** A use that could not be read counts as present, so that an error hides no page. */
+/** If a request fails, its feature counts as being in use, so that its pages stay in the menu. */
 export function useUses(): Uses & { readonly isKnown: boolean } {
   const options = { refetchInterval: POLL_MS, enabled: !useIsCustomer() };
   const hosting = useQuery({

@@ -18,7 +18,7 @@ interface Section {
   readonly text: string;
   /** The section's pages, which are its tabs. The menu links to the first. */
   readonly views: readonly View[];
-  /** The menu leaves the section out of a cluster without this use, unless one of its pages is open. */
+  /** The feature that this section needs. Without it, the section is hidden unless one of its pages is open. */
   readonly needs?: keyof Uses;
   /** What the menu shows instead of leaving the section out. */
   readonly start?: View;
@@ -191,7 +191,10 @@ export const usePath = (): string =>
 /** Whether the path is the view's page, or one of its subpages. */
 export const isAt = (path: string, { to }: View): boolean => path === to || path.startsWith(`${to}/`);
 
-/** Returns all sections, without the pages that the user may not see. A section without its first page is renamed. */
+/**
+ * Returns all sections, without the pages that the user may not see. If the first page is hidden, the section is named
+ * after its first visible page.
+ */
 export function useSections(): Section[] {
   const { scopes } = useSession();
   if (useIsCustomer()) return CUSTOMER_VIEWS.map((view) => ({ text: view.text, views: [view] }));

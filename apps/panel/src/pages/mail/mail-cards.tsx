@@ -77,7 +77,7 @@ function Cards({ site, domains }: { site: Schemas['SiteView']; domains: readonly
       <SiteObjectsCard<Domain>
         kind={kindOf('mail-domain')}
         site={site}
-        about={mayAddDomains ? t.aboutDomains : t.askForDomain}
+        about={mayAddDomains ? t.aboutDomains : domains.length === 0 ? t.askForDomain : t.askForMoreDomains}
         isForOperators={!hasAccount}
         moreColumns={[STATE_COLUMN]}
         moreButtons={({ id, name }) => (

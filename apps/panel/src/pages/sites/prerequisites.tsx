@@ -7,6 +7,7 @@ import { kindOf } from '#libs/kinds';
 import { storesQuery } from '../../api/hosting.js';
 import { kindQuery } from '../../api/kinds.js';
 import { addressesQuery, nodesQuery } from '../../api/machines.js';
+import { useMay } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
 
 const PAGES = {
@@ -14,6 +15,7 @@ const PAGES = {
   store: '/storage',
   address: '/addresses',
   database: '/database-services',
+  mail: '/mail/service',
   authority: '/certificate-authorities',
 } as const;
 
@@ -30,6 +32,7 @@ export function useMissing(enabled: boolean): Record<Prerequisite, boolean> {
     store: lacks(useQuery({ ...storesQuery, enabled })),
     address: lacks(useQuery({ ...addressesQuery, enabled }), ({ spec }) => spec.purpose === 'virtual-ip'),
     database: lacks(useQuery({ ...kindQuery(kindOf('database-service')), enabled })),
+    mail: lacks(useQuery({ ...kindQuery(kindOf('mail-service')), enabled })),
     authority: lacks(useQuery({ ...authorities, enabled }), ({ spec }) => spec.enabled),
   };
 }
@@ -45,4 +48,9 @@ export function Missing({ what }: { what: Prerequisite }): ReactElement {
       <span className="soft">{texts.prerequisites.newTab}</span>
     </Alert>
   );
+}
+
+/** Warns an operator if the cluster lacks what a tab of a site needs. */
+export function WarnIfMissing({ what }: { what: Prerequisite }): ReactElement | null {
+  return useMissing(useMay('sites:write'))[what] ? <Missing what={what} /> : null;
 }

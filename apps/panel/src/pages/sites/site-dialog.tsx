@@ -126,7 +126,13 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
           placeholder="10"
         />
       )}
-      <Checkbox id="site-php" label={t.phpOn} isChecked={php} onChange={(_event, checked) => setPhp(checked)} />
+      <Checkbox
+        id="site-php"
+        label={t.phpOn}
+        isChecked={php}
+        isDisabled={wordpress !== null}
+        onChange={(_event, checked) => setPhp(checked)}
+      />
       {site === null && mayShare && (
         <>
           <Checkbox
@@ -146,7 +152,10 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
             id="site-wordpress"
             label={texts.wordpress.install}
             isChecked={wordpress !== null}
-            onChange={(_event, checked) => setWordpress(checked ? DEFAULT_WORDPRESS : null)}
+            onChange={(_event, checked) => {
+              setWordpress(checked ? DEFAULT_WORDPRESS : null);
+              if (checked) setPhp(true);
+            }}
           />
           {hasDatabase && missing.database && <Missing what="database" />}
           {wordpress !== null && <WordpressFields choice={wordpress} onChange={setWordpress} />}

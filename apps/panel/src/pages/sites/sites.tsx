@@ -16,11 +16,10 @@ import { AreaAlarms } from '../../ui/area-alarms.js';
 import { Loaded, Nothing, Page } from '../../ui/page.js';
 import { ColumnTable } from '../../ui/table/column-table.js';
 import { UsageCard } from '../accounts/usage-card.js';
+import { AddSite } from './add-site.js';
 import { BulkActions } from './bulk-actions.js';
 import { OPERATOR_COLUMNS, OWNER_COLUMNS } from './site-columns.js';
 import { RollingApply } from './rolling-apply.js';
-import { type NewSite, NewSiteSecrets } from './new-site.js';
-import { SiteDialog } from './site-dialog.js';
 import { useSiteList } from './site-list.js';
 
 type Site = Schemas['SiteView'];
@@ -49,9 +48,11 @@ export function SitesPage(): ReactElement {
   const [which, setWhich] = useUrlChoice('which', ['deleted']);
   const isArchive = which !== null;
   const [isAdding, setAdding] = useState(false);
-  const [newSite, setNewSite] = useState<NewSite | null>(null);
   const navigate = useNavigate();
-  const openSite = ({ id: siteId }: NewSite): void => void navigate({ to: '/sites/$siteId', params: { siteId } });
+  const endAdding = (siteId: string | null): void => {
+    setAdding(false);
+    if (siteId !== null) void navigate({ to: '/sites/$siteId', params: { siteId } });
+  };
   const isCustomer = useIsCustomer();
   const isOperator = useMay('sites:write');
   const account = useOwnAccount();
@@ -112,14 +113,7 @@ export function SitesPage(): ReactElement {
           );
         }}
       </Loaded>
-      {isAdding && (
-        <SiteDialog
-          site={null}
-          onClose={() => setAdding(false)}
-          onMade={(site) => (Object.keys(site.secrets).length === 0 ? openSite(site) : setNewSite(site))}
-        />
-      )}
-      {newSite !== null && <NewSiteSecrets site={newSite} onClose={() => openSite(newSite)} />}
+      {isAdding && <AddSite onClose={endAdding} />}
     </Page>
   );
 }

@@ -14,6 +14,7 @@ import { HtaccessCard } from './htaccess/htaccess-card.js';
 import { LogsCard } from './logs/logs-card.js';
 import { PageCacheCard } from './php/page-cache-card.js';
 import { PhpCard } from './php/php-card.js';
+import { WarnIfMissing } from './prerequisites.js';
 import { RequestRuleCards, RequestsCard } from './requests/request-cards.js';
 import type { SiteTab } from './site-tabs.js';
 
@@ -26,9 +27,19 @@ export function TabContent({ site, tab }: { site: Schemas['SiteView']; tab: Site
     case 'files':
       return <FilesTab site={site} />;
     case 'databases':
-      return <DatabaseCards site={site} />;
+      return (
+        <>
+          <WarnIfMissing what="database" />
+          <DatabaseCards site={site} />
+        </>
+      );
     case 'mail':
-      return <MailCards site={site} />;
+      return (
+        <>
+          <WarnIfMissing what="mail" />
+          <MailCards site={site} />
+        </>
+      );
     case 'domains':
       return (
         <>

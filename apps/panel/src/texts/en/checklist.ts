@@ -79,6 +79,7 @@ export const checklist = {
     store: { problem: 'The cluster has no store for the files of sites.', link: 'Add a store' },
     address: { problem: 'The cluster has no address at which visitors can reach the site.', link: 'Add an address' },
     database: { problem: 'The cluster has no database service.', link: 'Add a database service' },
+    mail: { problem: 'The cluster has no mail service.', link: 'Add the mail service' },
     authority: {
       problem: 'The site gets no certificate until the cluster has a certificate authority.',
       link: 'Add a certificate authority',

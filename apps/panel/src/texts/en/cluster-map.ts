@@ -3,7 +3,7 @@ import { counted } from '../counted.js';
 /** English texts for the picture of the cluster. */
 export const clusterMap = {
   title: 'Map',
-  about: 'The nodes, the networks that connect them, and what each node runs or stands by for.',
+  about: 'The nodes, their networks, and where each service is active or on standby.',
   empty: 'No nodes yet',
   addNode: 'Add node',
   nodes: 'Nodes',

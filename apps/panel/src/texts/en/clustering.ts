@@ -2,7 +2,7 @@
 export const clustering = {
   setUp: {
     title: 'Setup',
-    about: 'Choose this host’s role in the cluster.',
+    about: 'Set up the manager, and then add the nodes.',
     managerCard: 'Cluster Manager',
     managerWhy:
       'Set up the manager first, before any hosting account exists. It stores the cluster’s configuration and sends it to the nodes.',

@@ -2,7 +2,7 @@ export const firewall = {
   firewall: {
     title: 'Firewall',
     about:
-      'While the firewall is on, each node accepts only SSH and what its work needs, and the ports of the cluster are open only to its members.',
+      'While the firewall is on, each node accepts connections only for SSH and its own services. Only cluster members can reach the cluster’s internal ports.',
     on: 'The firewall is on.',
     off: 'The firewall is off. Below is what each node would accept besides SSH.',
     members: (addresses: string) => `Members: ${addresses}`,

@@ -6,7 +6,7 @@ export const PAGE_WORDS: Readonly<Record<string, string>> = {
   '/': 'overview home status health problems',
   '/alarms': 'alerts warnings acknowledge',
   '/alarms/notifications': 'alerts email e-mail phone snmp escalation',
-  '/sites': 'websites domains virtual hosts vhosts suspend move restore deleted',
+  '/sites': 'websites domains virtual hosts vhosts suspend move restore deleted import plesk compare',
   '/accounts': 'customers clients owners subscriptions suspend',
   '/plans': 'packages limits quotas',
   '/account-imports': 'migrate migration transfer cpanel whm interworx',

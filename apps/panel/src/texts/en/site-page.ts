@@ -29,7 +29,7 @@ export const sitePage = {
     disk: 'Disk',
     unmeasured: 'Not measured yet',
     lastBackup: 'Last backup',
-    databasesNotBackedUp: 'Without its databases',
+    databasesNotBackedUp: 'Databases not backed up',
     owner: 'Owner',
     phpOff: 'Off',
     phpNewest: 'Newest',

@@ -17,7 +17,7 @@ export interface HostingFacts {
 }
 
 interface Verdict {
-  /** A step is done when its result works, and not already when it is configured. */
+  /** A step is done only when it works. Being configured is not enough. */
   readonly state: 'done' | 'waiting' | 'failed' | 'open';
   readonly reason?: string;
 }
@@ -42,6 +42,9 @@ const judgeUnfinished = (status: Status | undefined): Verdict =>
 /** One object that works is enough. */
 const judgeAny = (objects: readonly { readonly status: Status }[]): Verdict =>
   objects.some(({ status }) => WORKING.includes(status.state)) ? DONE : judgeUnfinished(objects[0]?.status);
+
+const judgeAvailability = (objects: readonly { readonly status: { readonly availability: Status } }[]): Verdict =>
+  judgeAny(objects.map(({ status }) => ({ status: status.availability })));
 
 const withRole = ({ nodes }: HostingFacts, role: Schemas['MachineRole']): Schemas['NodeView'][] =>
   nodes.filter(({ spec }) => spec.roles.includes(role));
@@ -91,7 +94,7 @@ export function judgeSteps(facts: HostingFacts, nowMs: number): Step[] {
     { id: 'database', isOptional: true, ...judgeAny(facts.databaseServices) },
     // An uploaded certificate needs no CA.
     { id: 'authority', ...optionalIf(isSecured && authorities.length === 0), ...judgeAny(authorities) },
-    { id: 'site', ...judgeAny(sites.map(({ status }) => ({ status: status.availability }))) },
+    { id: 'site', ...judgeAvailability(sites) },
     { id: 'packages', ...judgePackages(facts) },
     { id: 'https', ...(isSecured ? DONE : https) },
     { id: 'backups', ...backups },
@@ -100,7 +103,7 @@ export function judgeSteps(facts: HostingFacts, nowMs: number): Step[] {
       ...optionalIf(!destination.isEnabled && backups.state === 'done'),
       ...(destination.kitDownloadedAt === null ? OPEN : DONE),
     },
-    { id: 'dns', isOptional: true, ...(facts.dnsServices.length === 0 ? OPEN : judgeAny(withRole(facts, 'dns'))) },
+    { id: 'dns', isOptional: true, ...judgeAvailability(facts.dnsServices) },
     { id: 'mail', isOptional: true, ...judgeAny(facts.mailServices) },
   ];
 }

@@ -7,6 +7,7 @@ import { grantedSite } from '../../../api/hosting.js';
 import { useRight } from '../../../api/rights.js';
 import { useTrackOperation } from '../../../changes/changes.js';
 import { texts } from '../../../texts/index.js';
+import { day } from '../../../texts/times.js';
 import { ActionButton } from '../../../ui/action-button.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
 import { ColumnTable } from '../../../ui/table/column-table.js';
@@ -24,7 +25,10 @@ type Backup = Schemas['SiteBackupView'];
 const t = texts.siteBackups;
 
 const COLUMNS: readonly Column<Backup>[] = [
-  { heading: t.backup, cell: ({ name }) => (name.includes('T') ? <ExactTime at={name} /> : t.nightly(name)) },
+  {
+    heading: t.backup,
+    cell: ({ name }) => (name.includes('T') ? <ExactTime at={name} /> : t.nightly(day(`${name}T12:00`))),
+  },
   {
     heading: t.contents,
     isProse: true,
