@@ -4,6 +4,7 @@ import { describeMemory } from '../../lab/src/install/memory.js';
 import { sleep } from '../../lab/src/checks/expect.js';
 import { say, UnitRunner } from '../units/runner.js';
 import { readOptions, SCENARIO } from './options.js';
+import { addOwnerTools } from './owner-tools.js';
 import { NEW_ADDRESS, RentedServer } from './rented-server.js';
 import { addDns, addMail, addSftp, addSms, type Check } from './services.js';
 import { expectRefusedSetup, hostWordpress, setUp } from './setup.js';
@@ -47,6 +48,9 @@ async function runScenario(): Promise<void> {
   await checkAll();
   await sleep(SETTLING_MS);
   say(`Idle, with mail and all other services, ${await describeMemory(server.machine)}`);
+
+  say('Add Adminer and webmail');
+  await offer('each tool of an owner', addOwnerTools);
 
   say('Boot with another address');
   await server.bootAt(NEW_ADDRESS);

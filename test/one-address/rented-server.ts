@@ -17,6 +17,8 @@ export const IPV6_ADDRESS = '2001:db8::11';
 const IPV6_GATEWAY = '2001:db8::100';
 export const DOMAIN = 'blog.example';
 export const MAIL_HOST = 'mail.hosting.example';
+export const ADMINER_HOST = 'db.hosting.example';
+export const WEBMAIL_HOST = 'webmail.hosting.example';
 const PATIENCE_MS = 300_000;
 /** The scripts of PHP's packages start thousands of processes, which is slow in User-Mode Linux. */
 export const WITH_APT = { timeoutMs: 2_400_000 };
@@ -43,7 +45,7 @@ const PREINSTALL = `units='mariadb mariadb.socket postfix dovecot rspamd' && sys
 /** Other names must not resolve, or the spam filter would find every sender on its block lists. */
 async function pointNamesAt(ca: TestCa, address: string): Promise<void> {
   await ca.changeDns('set-default-ipv4', { ip: '' });
-  for (const host of [DOMAIN, `www.${DOMAIN}`, MAIL_HOST, 'elsewhere.example']) {
+  for (const host of [DOMAIN, `www.${DOMAIN}`, MAIL_HOST, ADMINER_HOST, WEBMAIL_HOST, 'elsewhere.example']) {
     await ca.changeDns('clear-a', { host });
     await ca.changeDns('add-a', { host, addresses: [address] });
   }

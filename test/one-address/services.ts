@@ -14,8 +14,8 @@ import { DOMAIN, IPV6_ADDRESS, MAIL_HOST, type RentedServer } from './rented-ser
 
 export type Check = () => Promise<void>;
 
-const SITE = 'blog';
-const MAILBOX = { address: `info@${DOMAIN}`, password: 'a-password-for-the-lab' };
+export const SITE = 'blog';
+export const MAILBOX = { address: `info@${DOMAIN}`, password: 'a-password-for-the-lab' };
 const SMS_PROVIDER = fileURLToPath(new URL('../scenarios/programs/sms-provider.js', import.meta.url));
 const WAIT = '--wait 1800';
 
@@ -34,7 +34,7 @@ async function addRole(server: RentedServer, role: string): Promise<void> {
 }
 
 /** The command is refused until the node has reported what it lacks. */
-const installPackages = (server: RentedServer): Promise<void> =>
+export const installPackages = (server: RentedServer): Promise<void> =>
   server.until('the missing packages', () => server.cli(`nodes install-packages ${server.machine.name} ${WAIT}`));
 
 export async function addSftp(server: RentedServer): Promise<Check> {

@@ -51,8 +51,9 @@ const BESIDE = [
   'dovecot-lmtpd',
   'dovecot-sieve',
   'rspamd',
-  'wireguard-tools',
-  'wireguard-go',
+  'adminer',
+  'roundcube-core',
+  'roundcube-plugins',
   'netplan.io',
   'network-manager',
 ];

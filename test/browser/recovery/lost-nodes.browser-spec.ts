@@ -23,6 +23,10 @@ const recover = (body: object) => cluster.admin.post(`/nodes/${fresh.machine.id}
 const sections = (): DocumentSections => fresh.state?.sections ?? {};
 const listHeldSites = (): string[] | undefined =>
   sections().sites?.served.flatMap(({ user, state }) => (state === 'paused' ? user : []));
+const isAdminerLocked = (): boolean | undefined =>
+  sections()
+    .databases?.flatMap(({ users }) => users)
+    .find(({ name }) => name.startsWith('adminer_'))?.isLocked;
 const readAlarms = async (): Promise<string> =>
   ((await cluster.admin.get('/alarms')).body as { items: Schemas['AlarmView'][] }).items
     .flatMap(({ code, message, clearedAt }) => (code === 'recovery-incomplete' && !clearedAt ? message : []))
@@ -115,6 +119,7 @@ it('shows the plan, and holds the sites', async () => {
   expect(sections().stores).toBeUndefined();
   await page.getByRole('button', { name: 'Recover', exact: true }).click();
   await expect.poll(listHeldSites, PATIENT).toEqual(['shop', 'blog']);
+  expect(isAdminerLocked()).toBe(true);
   expect(sections().databaseServers?.[0]).toMatchObject({ name: 'main', port: 7408, pair: null });
   expect(sections().recoveries).toMatchObject([{ pausesBackups: true }, { pausesBackups: true }]);
 });
@@ -137,6 +142,7 @@ it('continues with only what is missing', async () => {
   expect((await recover({})).text).toContain('Restore blog from the newest backup up to 2026-12-20');
   expect((await finishAttempts([])).state).toBe('succeeded');
   await expect.poll(listHeldSites, PATIENT).toEqual([]);
+  expect(isAdminerLocked()).toBe(false);
   await expect.poll(readAlarms, PATIENT).toBe('');
   expect((await recover({})).body).toMatchObject({ operation: { state: 'succeeded' }, object: { parts: [] } });
 });

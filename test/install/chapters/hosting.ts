@@ -51,7 +51,6 @@ async function setUp({ manager, nodes: [node, other] }: Installation): Promise<v
   await follow(node, 'databases.md', 'apt install mariadb-server');
   await follow(node, 'databases.md', 'apt install php-mysql');
   await follow(node, 'mail.md', 'apt install msmtp');
-  await follow(node, 'backup.md', 'apt install');
   await node.run('mkdir /backups && echo DIRECTORATE_AGENT_BACKUP_TO=/backups >>/etc/default/directorate-agent');
   await node.installKernel(QEMU);
   await until('the node is back', () => node.run('directorate-agent status | grep "connected to"'));
@@ -113,17 +112,17 @@ async function runCronJob({ manager }: Installation): Promise<void> {
 
 async function dumpAndImport({ manager, nodes: [node] }: Installation): Promise<void> {
   const { visits } = await visit();
-  await follow(manager, 'databases.md', 'directorate databases dump');
+  await follow(manager, 'databases.md', 'directorate databases dump shop shop_wp --wait');
   await visit();
   await node.run('mv /srv/imports/shop_wp-*.sql.gz /srv/imports/old.sql.gz');
-  await follow(manager, 'databases.md', 'directorate databases import');
+  await follow(manager, 'databases.md', 'directorate databases import shop shop_wp old.sql.gz');
   expectEqual((await visit()).visits, visits + 1, 'the visits after the import');
 }
 
 async function backUpAndRestore({ manager, nodes: [node] }: Installation): Promise<void> {
   await follow(manager, 'backup.md', 'directorate backups schedules add');
   const { visits } = await visit();
-  const made = await follow(node, 'backup.md', 'directorate-agent backup');
+  const made = await node.run('directorate-agent backup 2>&1');
   expect(made.includes('Backed up 1 database'), `the nightly backup: ${made}`);
   await visit();
   await follow(manager, 'backup.md', 'directorate backups create');

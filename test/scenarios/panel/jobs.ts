@@ -2,12 +2,13 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import type { Locator, Page } from 'playwright-core';
-import { eventually, expect, expectEqual, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
+import { eventually, expect, expectEqual, PATIENCE_MS } from '../../../lab/src/checks/expect.js';
 import { mustRun } from '../../../lab/src/index.js';
 import { takePicture } from '../../shared/clients/browser.js';
 import { SiteClient } from '../../shared/clients/site-client.js';
 import { MAIL } from '../mail/mail-setup.js';
 import type { HostingCluster } from '../sites/hosting-cluster.js';
+import { expectVisitorSees } from './panel-session.js';
 
 export const SITE = 'bakery';
 export const DOMAIN = `${SITE}.example`;
@@ -51,12 +52,8 @@ export class Owner {
     return tool;
   }
 
-  async expectVisitorSees(path: string, wanted: string): Promise<void> {
-    await eventually(`${path} to show ${wanted}`, PATIENCE_MS, async () => {
-      const { text } = await new SiteClient(this.cluster, DOMAIN).request(path);
-      waitUnless(text.includes(wanted), text);
-      return true;
-    });
+  expectVisitorSees(path: string, wanted: string): Promise<void> {
+    return expectVisitorSees(this.cluster, DOMAIN, path, wanted);
   }
 }
 

@@ -13,15 +13,13 @@ import {
 import { logInAs, overflow, takePicture } from '../../shared/clients/browser.js';
 import { SiteClient } from '../../shared/clients/site-client.js';
 import { provideMailService } from '../mail/mail-setup.js';
-import { ClientBrowser } from '../support/client-browser.js';
 import type { Scenario } from '../support/scenario.js';
-import { DATABASE_PASSWORD, type HostingCluster, SITES_ADDRESS } from '../sites/hosting-cluster.js';
+import { DATABASE_PASSWORD, type HostingCluster } from '../sites/hosting-cluster.js';
 import { DOMAIN, JOBS, Owner, SITE } from './jobs.js';
 import { walkPages } from './page-walk.js';
+import { DEVICES, logInAsAdmin, PASSWORD, withPanel } from './panel-session.js';
 
 const MAX_CLICKS = 5;
-const PASSWORD = 'a password for the panel';
-const DEVICES = { laptop: { width: 1440, height: 900 }, phone: { width: 390, height: 844 } };
 /** Long enough to compare the dashboard with the site while the database has no writer. */
 const TOLERANCE_SECONDS = 40;
 const PAGES = {
@@ -83,19 +81,6 @@ async function doJobs(cluster: HostingCluster, page: Page, siteId: string, measu
   }
 }
 
-async function logInAsAdmin({ nodes }: HostingCluster, page: Page): Promise<void> {
-  await page.context().clearCookies();
-  await page.setViewportSize(DEVICES.laptop);
-  await logInAs(page, 'admin', nodes.stack.adminPassword ?? '');
-  await page
-    .getByLabel(/^New password/)
-    .first()
-    .waitFor();
-  for (const field of await page.locator('[autocomplete=new-password]').all()) await field.fill(PASSWORD);
-  await page.keyboard.press('Enter');
-  await page.locator('#headline').waitFor();
-}
-
 async function killWriter(cluster: HostingCluster, page: Page, measure: Measure): Promise<void> {
   const [bakery, plain] = [new SiteClient(cluster, DOMAIN), new SiteClient(cluster, 'plain.example')];
   const compare = async (phase: string, headline: RegExp, hasDatabase: boolean): Promise<void> => {
@@ -115,28 +100,21 @@ async function killWriter(cluster: HostingCluster, page: Page, measure: Measure)
   phaseBeganMs = performance.now();
   await compare('during', /^1 of 2 sites works; 1 waits for its database/, false);
   await compare('after', /^Both sites work/, true);
-  await page
-    .locator('#spares')
-    .filter({ hasText: /lost (its|their) spare/ })
-    .waitFor();
+  const lostSpares = page.locator('#spares').filter({ hasText: /lost (its|their) spare/ });
+  await lostSpares.waitFor();
+  await cluster.nodes.powerOn(writer);
+  await lostSpares.waitFor({ state: 'detached' });
+  await cluster.untilDatabaseIsProtected();
 }
 
 async function run(cluster: HostingCluster, measure: Measure): Promise<void> {
   const siteId = await provideHosting(cluster);
-  const browser = await ClientBrowser.open(cluster, [`--host-resolver-rules=MAP *.example ${SITES_ADDRESS}`]);
-  const { page } = browser;
-  page.context().setDefaultTimeout(PATIENCE_MS);
-  page.setDefaultTimeout(PATIENCE_MS);
-  try {
-    await browser.tells(async () => {
-      await doJobs(cluster, page, siteId, measure);
-      await logInAsAdmin(cluster, page);
-      measure(`${await walkPages(page, `/panel/sites/${siteId}`)} pages open for an admin`);
-      await killWriter(cluster, page, measure);
-    });
-  } finally {
-    await browser.close();
-  }
+  await withPanel(cluster, async (page) => {
+    await doJobs(cluster, page, siteId, measure);
+    await logInAsAdmin(cluster, page);
+    measure(`${await walkPages(page, `/panel/sites/${siteId}`)} pages open for an admin`);
+    await killWriter(cluster, page, measure);
+  });
 }
 
 export const ownerJobs: Scenario<HostingCluster> = {

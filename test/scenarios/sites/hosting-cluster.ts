@@ -41,7 +41,10 @@ export class HostingCluster {
     readonly ca: TestCa,
   ) {}
 
-  /** With `hostsStore`, the store belongs to the third node instead of an external server, so its files are backed up. */
+  /**
+   * With `hostsStore`, the store belongs to the third node instead of an external server, so its files are backed up.
+   * Each node then also has an import directory of its own.
+   */
   static async up(place: ClusterPlace, { hostsStore = false } = {}): Promise<HostingCluster> {
     const directory = await mkdtemp(join(tmpdir(), 'dhosting-'));
     let nodes: RoleCluster | undefined;
@@ -187,6 +190,6 @@ const withDirectories = (server: ScenarioMember, directory: string, hostsStore: 
   program: hostsStore ? 'dist/test/scenarios/programs/directory-store-agent.js' : BIND_MOUNT_AGENT,
   settings: {
     DIRECTORATE_AGENT_DATABASES_DIR: join(directory, server.name),
-    DIRECTORATE_AGENT_IMPORTS_DIR: join(directory, 'imports'),
+    DIRECTORATE_AGENT_IMPORTS_DIR: join(directory, hostsStore ? `imports-${server.name}` : 'imports'),
   },
 });

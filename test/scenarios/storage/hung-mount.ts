@@ -4,10 +4,8 @@ import { KEEPER, NODE_A, NODE_B, virtualIp } from '../support/machines.js';
 import { eventually, expect, expectInTime, type Measure, PATIENCE_MS, sleep } from '../../../lab/src/checks/expect.js';
 import type { Scenario } from '../support/scenario.js';
 import { removeSiteService } from '../support/service.js';
-import { SharedStorage, stateOn } from '../support/shared-storage.js';
+import { SharedStorage, SILENCE_STORE_FOR_NODE_A, stateOn } from '../support/shared-storage.js';
 
-const SILENCE = `table inet scenario { chain silent { type filter hook input priority -10;
-  ip saddr ${NODE_A.ipv4} tcp dport 2049 drop; ip6 saddr ${NODE_A.ipv6} tcp dport 2049 drop; }; }`;
 const ADDRESS = virtualIp('ipv4', 79);
 const FETCHES = 20;
 const NOTICE_MS = 10_000;
@@ -40,7 +38,7 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   await eventually('the site to be served', PATIENCE_MS, () => areAllServed(cluster));
   await cluster.untilTable('the node to get visitors', PATIENCE_MS, isInRotation);
 
-  await nft(SILENCE);
+  await nft(SILENCE_STORE_FOR_NODE_A);
   const cutAt = Date.now();
   const hung = await storage.until(
     'the nodes to notice',

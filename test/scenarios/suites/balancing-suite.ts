@@ -11,6 +11,7 @@ import { drift } from '../load-balancing/drift.js';
 import { firewall } from '../load-balancing/firewall.js';
 import { forwarding } from '../load-balancing/forwarding.js';
 import { hostContract } from '../load-balancing/host-contract.js';
+import { filesOnNfs } from '../sites/files/files-on-nfs.js';
 import { hungMount } from '../storage/hung-mount.js';
 import { identityStore } from '../redundancy/identity-store.js';
 import { join } from '../nodes/join.js';
@@ -84,6 +85,7 @@ export const balancing: Suite<ScenarioCluster> = {
     { ...sftp, covers: [...HOSTING, 'apps/node-agent/src/sites/uploads', 'libs/uploads'] },
     { ...dns, covers: ['apps/manager/src/dns', 'apps/node-agent/src/dns', 'libs/dns'] },
     { ...noisyNeighbour, covers: [...HOSTING, 'libs/host/src/sites'] },
+    { ...filesOnNfs, covers: [...HOSTING, 'libs/host/src/file-manager'] },
     { ...hungMount, covers: HOSTING },
     // This scenario changes the roles of the nodes.
     {

@@ -9,6 +9,7 @@ import { HostingCluster } from '../sites/hosting-cluster.js';
 import { mailAbuse } from '../mail/mail-abuse.js';
 import { mailClients } from '../mail/mail-clients.js';
 import { mailFailover } from '../mail/mail-failover.js';
+import { adminUploads } from '../panel/admin-uploads.js';
 import { ownerJobs } from '../panel/owner-jobs.js';
 import { pageCache } from '../sites/wordpress/page-cache.js';
 import { siteShell } from '../sites/shell/site-shell.js';
@@ -47,6 +48,6 @@ export const hostingPanel: Suite<HostingCluster> = {
   ...hosting,
   name: 'hosting-panel',
   covers: [...COVERS, 'apps/panel'],
-  scenarios: [ownerJobs],
+  scenarios: [ownerJobs, adminUploads],
   up: (place) => HostingCluster.up(place, { hostsStore: true }),
 };

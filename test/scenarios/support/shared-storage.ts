@@ -9,6 +9,9 @@ const MEBIBYTE = 1024 ** 2;
 const USERS = [NODE_A.name, NODE_B.name];
 export const SITES_ADDRESS = virtualIp('ipv4', 78);
 export const QUOTA_BYTES = 2 * MEBIBYTE;
+/** Rules for nftables on the NFS server. */
+export const SILENCE_STORE_FOR_NODE_A = `table inet scenario { chain silent { type filter hook input priority -10;
+  ip saddr ${NODE_A.ipv4} tcp dport 2049 drop; ip6 saddr ${NODE_A.ipv6} tcp dport 2049 drop; }; }`;
 
 export interface StoreStatus {
   readonly state: string;

@@ -10,6 +10,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { escapeFileName, type Schemas } from '#libs/api-client';
 import { FILES_PATH, FILES_PROTOCOL } from '#libs/contracts';
+import { type CommandLine, startFileWorker } from '#libs/host';
 import { run } from '../../../../apps/cli/src/run.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
 import { FileHost } from '../../harness/file-host.js';
@@ -144,6 +145,25 @@ describe('uploads and downloads', () => {
     expect(await json(await answer)).toMatchObject({ code: 'node-unreachable' });
     call.destroy();
     expect((await list('path=html')).entries).toMatchObject([{ name: 'page', bytes: 4 }]);
+  });
+
+  it('deletes an unfinished file only after an hour', async () => {
+    const listAfter = async (minutes: number): Promise<string> => {
+      const clock = ['LD_PRELOAD=/usr/$LIB/faketime/libfaketime.so.1', 'NO_FAKE_STAT=1', `FAKETIME=+${minutes}m`];
+      const enter = ({ program, args }: CommandLine) => ({
+        program: '/usr/bin/env',
+        args: [`--chdir=${host.home}`, ...clock, program, ...args],
+      });
+      const order = { action: 'list', path: 'html', search: '', offset: 0, limit: 1 } as const;
+      const worker = startFileWorker(order, { enter, newMode: '644', usableShare: 1 });
+      worker.stdout.once('data', () => worker.stdin.end('\n'));
+      worker.stderr.resume();
+      await worker.ended;
+      return listAll();
+    };
+    await shell('touch html/page html/.directorate-unfinished-0123456789abcdef');
+    expect(await listAfter(30)).toContain('unfinished');
+    expect(await listAfter(61)).toBe('html html/page');
   });
 
   it('fails a download that the node does not finish', async () => {
