@@ -1,4 +1,6 @@
 import type { EntityManager } from 'typeorm';
+import { readClaims } from '../../databases/model/claims.js';
+import type { ServiceCondition } from '../../databases/status/service-conditions.js';
 import type { Issued } from '../../https/model/automatic-certificate.js';
 import { readThumbprint } from '../../https/model/read-certificates.js';
 import { groupBy } from '../../platform/common/group-by.js';
@@ -9,6 +11,7 @@ import { type BackupTimes, readBackupTimes } from '../../sites/model/backup-time
 import type { CertificateCountsView, HealthSummaryView, SiteBackupCountsView } from './summary.dto.js';
 
 export type SiteFigures = Pick<HealthSummaryView, 'certificates' | 'siteBackups'>;
+type DatabaseSizes = ReadonlyMap<string, Pick<ServiceCondition, 'sizes'>>;
 type Lifetime = Pick<Issued, 'notBeforeMs' | 'expiresAtMs'>;
 
 interface Row {
@@ -28,7 +31,7 @@ const SITES = `SELECT s.id, s.created_at AS "createdAt", s.state = 'active' AS "
     s.automatic_https <> 'disabled' AS "isAutomatic"
   FROM site s LEFT JOIN automatic_certificate c ON c.site_id = s.id WHERE s.state <> 'archived'`;
 
-export async function readSiteFigures(tx: EntityManager, now: Date): Promise<SiteFigures> {
+export async function readSiteFigures(tx: EntityManager, now: Date, services: DatabaseSizes): Promise<SiteFigures> {
   const sites = await preparedRows<Row>(tx, SITES);
   const hasAuthority = (await readThumbprint(tx)) !== null;
   const slice = new TimeSlice();
@@ -42,8 +45,16 @@ export async function readSiteFigures(tx: EntityManager, now: Date): Promise<Sit
   }
   return {
     certificates: countCertificates(lifetimes, now),
-    siteBackups: countBackups(sites, await readBackupTimes(tx), now),
+    siteBackups: countBackups(sites, await readBackupTimes(tx), now, await readIdsWithTables(tx, services)),
   };
+}
+
+/** Returns the ids of the sites that have a database with contents. */
+async function readIdsWithTables(tx: EntityManager, services: DatabaseSizes): Promise<Set<string>> {
+  const filled = (await readClaims(tx, 'database')).filter(
+    ({ name, serviceId, objectId }) => objectId !== null && (services.get(serviceId ?? '')?.sizes.get(name) ?? 0) > 0,
+  );
+  return new Set(filled.map(({ siteId }) => siteId));
 }
 
 /** Null stands for a certificate that has not been issued yet. */
@@ -67,13 +78,16 @@ export function countBackups(
   sites: readonly Pick<Row, 'id' | 'createdAt'>[],
   times: readonly Pick<BackupTimes, 'siteId' | 'part' | 'backedUpAt' | 'hasFailedVerification'>[],
   now: Date,
+  idsWithTables: ReadonlySet<string>,
 ): SiteBackupCountsView {
   const isRecent = (at: Date | null): boolean => at !== null && now.getTime() - at.getTime() < RECENT_BACKUP_MS;
   const bySite = groupBy(times, ({ siteId }) => siteId);
   const counts: SiteBackupCountsView = { total: sites.length, recent: 0, overdue: 0, damaged: 0, lastAt: null };
   for (const { id, createdAt } of sites) {
     // Empty databases are not backed up, and so have no time.
-    const parts = (bySite.get(id) ?? []).filter(({ part, backedUpAt }) => part === 'files' || backedUpAt !== null);
+    const parts = (bySite.get(id) ?? []).filter(
+      ({ part, backedUpAt }) => part === 'files' || backedUpAt !== null || idsWithTables.has(id),
+    );
     if (parts.length > 0 && parts.every(({ backedUpAt }) => isRecent(backedUpAt))) counts.recent += 1;
     else if (!isRecent(createdAt)) counts.overdue += 1;
     if (parts.some(({ hasFailedVerification }) => hasFailedVerification)) counts.damaged += 1;

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { virtualAddressesOf } from '#libs/domain';
+import { ServiceConditions } from '../../databases/status/service-conditions.js';
 import { judgeVirtualService } from '../../fleet/availability/virtual-service-availability.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import { CurrentObservations } from '../../fleet/observations/current-observations.js';
@@ -25,6 +26,7 @@ export class HealthSummary {
     private readonly current: CurrentObservations,
     private readonly observations: ObservationStore,
     private readonly sites: SiteAvailabilities,
+    private readonly databases: ServiceConditions,
     private readonly resources: SummaryResources,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
@@ -62,7 +64,11 @@ export class HealthSummary {
     if (siteCount === 0) return { certificates: null, siteBackups: null };
     const now = this.clock.now();
     if (this.kept?.siteCount !== siteCount || Math.abs(now.getTime() - this.kept.atMs) >= FIGURES_KEPT_MS)
-      this.kept = { atMs: now.getTime(), siteCount, figures: await readSiteFigures(this.transactor.reader, now) };
+      this.kept = {
+        atMs: now.getTime(),
+        siteCount,
+        figures: await readSiteFigures(this.transactor.reader, now, await this.databases.read()),
+      };
     return this.kept.figures;
   }
 }

@@ -48,5 +48,18 @@ it('counts a site as backed up only with its databases, and a new site not as ov
     backup('b', 'databases', day(-3)),
     backup('new', 'files', null),
   ];
-  expect(countBackups(sites, times, NOW)).toEqual({ total: 3, recent: 1, overdue: 1, damaged: 0, lastAt: NOW });
+  expect(countBackups(sites, times, NOW, new Set())).toEqual({
+    total: 3,
+    recent: 1,
+    overdue: 1,
+    damaged: 0,
+    lastAt: NOW,
+  });
+});
+
+it('excuses a database without any backup only while it is empty', () => {
+  const sites = [{ id: 'a', createdAt: day(-9) }];
+  const times = [backup('a', 'files', NOW), backup('a', 'databases', null)];
+  expect(countBackups(sites, times, NOW, new Set())).toMatchObject({ recent: 1, overdue: 0 });
+  expect(countBackups(sites, times, NOW, new Set(['a']))).toMatchObject({ recent: 0, overdue: 1 });
 });
