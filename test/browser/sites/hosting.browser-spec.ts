@@ -1060,7 +1060,7 @@ describe('ten thousand sites', () => {
 describe('the dashboard', () => {
   it('shows the age of the last backup, and where it was copied', async () => {
     await page.goto('/panel/');
-    await page.getByText('The manager has no scheduled backups.').waitFor();
+    await page.getByText('The manager has not been backed up yet.').waitFor();
     const folder = resolve(stores.dir, 'state/backups');
     const [file, at] = [
       resolve(folder, 'directorate-2026-01-01T02-30-00.backup'),

@@ -30,8 +30,14 @@ function Availability({ status }: Pick<Schemas['RedundancyView'], 'status'>): Re
     .map(({ name }) => name)
     .join(', ');
   if (isStale) return <Alert isInline component="h2" variant="info" title={t.stale} />;
-  if (status.isAvailable && unserved === '')
-    return <Alert isInline component="h2" variant="success" title={t.available} />;
+  if (status.isAvailable && unserved === '') {
+    const singles = status.resources.filter(({ state }) => state === 'single').map(({ name }) => name);
+    return (
+      <Alert isInline component="h2" variant={singles.length === 0 ? 'success' : 'info'} title={t.available}>
+        {singles.length > 0 && t.withoutFailover(singles.join(', '))}
+      </Alert>
+    );
+  }
   return (
     <Alert
       isInline

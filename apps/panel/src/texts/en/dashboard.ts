@@ -73,7 +73,7 @@ export const dashboard = {
     quietAlarms: 'No alarms.',
     backup: 'Manager backup',
     noBackup: 'None',
-    noBackupWhy: 'The manager has no scheduled backups.',
+    noBackupWhy: 'The manager has not been backed up yet.',
     neverCopied: 'Not copied to another location.',
     copied: (to: string) => `Copied to ${to}.`,
     grid: 'Virtual services',

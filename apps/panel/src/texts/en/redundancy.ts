@@ -5,6 +5,7 @@ export const redundancy = {
     title: 'Failover',
     about: 'Where everything runs now, which node would take over, and what the failure of each node would cost.',
     available: 'Every role and shared virtual IP can fail over',
+    withoutFailover: (names: string) => `These depend on a single node, and cannot fail over: ${names}.`,
     unavailable: 'High availability is not available',
     unserved: (roles: string) => `No node serves ${roles}`,
     stale: 'The state is unknown while the manager is unreachable',

@@ -57,6 +57,7 @@ function StepLine({ step: { id, state, reason, isOptional }, isNext, siteId, onS
       </span>
       <div className="grow">
         <strong>{title}</strong>
+        {isOptional && state !== 'open' && <span className="soft"> · {t.states.optional}</span>}
         {state !== 'done' && <div className="soft">{inPanelWords(reason) || why}</div>}
       </div>
       {state === 'open' && action !== null && (
