@@ -19,6 +19,7 @@ const renderDump = (mark: string): string =>
 /** Packs a cPanel backup on the admin's computer. Its page shows the mark of the files and that of the database. */
 async function packBackup({ directory }: HostingCluster, mark: string): Promise<string> {
   await writeCpanelSettings(join(directory, 'cpmove-moved'), {
+    [`cp/${SITE}`]: `DNS=first.example\nDNS1=${DOMAIN}\n`,
     [`mysql/${DATABASE}.sql`]: renderDump(mark),
     'homedir/public_html/blog/index.php': `page of ${mark}, <?= (new mysqli('localhost', '${DATABASE}', '${PASSWORD}',
       '${DATABASE}'))->query('SELECT mark FROM note')->fetch_row()[0];`,
@@ -120,7 +121,8 @@ async function planAccountImports(cluster: HostingCluster, page: Page): Promise<
   await press(page, 'Show the plan');
   await page.getByText('moved_second').first().waitFor();
   // The site of the earlier steps has one of the account's domains, so the import ends with its plan.
-  await cluster.cli('accounts', 'import', await packWithDatabase('moved_third')).catch(() => undefined);
+  const refusal = await cluster.cli('accounts', 'import', await packWithDatabase('moved_third')).catch(String);
+  expect(refusal.includes('Correct the plan'), refusal);
   await page.reload();
   await page.getByText('moved_third').first().waitFor();
 }

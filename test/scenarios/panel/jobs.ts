@@ -8,7 +8,7 @@ import { takePicture } from '../../shared/clients/browser.js';
 import { SiteClient } from '../../shared/clients/site-client.js';
 import { MAIL } from '../mail/mail-setup.js';
 import type { HostingCluster } from '../sites/hosting-cluster.js';
-import { expectVisitorSees } from './panel-session.js';
+import { DEVICES, expectVisitorSees } from './panel-session.js';
 
 export const SITE = 'bakery';
 export const DOMAIN = `${SITE}.example`;
@@ -49,6 +49,8 @@ export class Owner {
   async openTool(name: RegExp, within: Page | Locator): Promise<Page> {
     const control = within.getByRole('button', { name }).or(within.getByRole('link', { name }));
     const [tool] = await Promise.all([this.page.context().waitForEvent('page'), this.click(control.first())]);
+    // A new tab has the size of the browser's context, and not that of its opener.
+    await tool.setViewportSize(this.page.viewportSize() ?? DEVICES.laptop);
     return tool;
   }
 

@@ -3,7 +3,7 @@ import { expect, expectEqual } from '../../../lab/src/checks/expect.js';
 import { overflow, takePicture } from '../../shared/clients/browser.js';
 
 const LIST_LINKS = `[...document.querySelectorAll('nav a[href^="/panel/"]')].map((link) => link.getAttribute('href'))`;
-const LOADING = '.pf-v6-l-bullseye > [role=progressbar], .pf-v6-c-skeleton';
+const LOADING = '.pf-v6-l-bullseye > [role=progressbar], main p:text-is("Loading")';
 
 /** Opens every page that menus and tabs lead to from `start`, and returns how many there are. */
 export async function walkPages(page: Page, start: string): Promise<number> {
