@@ -214,7 +214,7 @@ describe('a user', () => {
       await own.getByRole('heading', { name: 'Dashboard' }).waitFor();
       await own.goto('/panel/policies');
       await own.getByText('Read only').waitFor();
-      await own.getByText('Used by').waitFor();
+      await own.getByText('Used in full by').waitFor();
       expect(await own.getByRole('main').getByRole('button').allInnerTexts()).toEqual([]);
       expect(await own.getByRole('link', { name: 'Users' }).count()).toBe(0);
       await takePicture(own, 'viewer');
@@ -345,9 +345,9 @@ describe('settings', () => {
 
   it('for the kernel show what a kernel lacks, with the name of the director', async () => {
     await page.goto('/panel/settings?tab=directors');
-    await page.getByText('Current value: 900 s (kernel).').waitFor();
+    await page.getByText('Current value: 900 s (in use).').waitFor();
     await page.goto('/panel/settings?tab=kernel');
-    await page.getByText('1 (kernel)').first().waitFor();
+    await page.getByText('1 (in use)').first().waitFor();
     await page.getByText('Not supported by the kernel of director-1.').waitFor();
     expect(await page.getByRole('button', { name: `Edit ${LACKING}` }).getAttribute('aria-disabled')).toBe('true');
     await page.getByRole('button', { name: 'Edit expire_nodest_conn' }).click();

@@ -74,9 +74,9 @@ export const backups = {
     },
     schedule: {
       title: 'Backup schedule',
-      none: 'Backups begin at 02:30 and are kept for 30 days, unless a node’s own settings say otherwise.',
+      none: 'Backups begin at 02:30 in each node’s time zone, and are kept for 30 days, unless a node’s own settings say otherwise.',
       summary: (time: string, days: number, weeks = 0, months = 0) =>
-        `Backups begin at ${time}. Kept: ${days} daily, ${weeks} weekly and ${months} monthly.`,
+        `Backups begin at ${time} in each node’s time zone. Kept: ${days} daily, ${weeks} weekly and ${months} monthly.`,
     },
   },
 };

@@ -38,7 +38,7 @@ export const clustering = {
   },
   addressProviders: {
     title: 'Address providers',
-    about: 'The node that holds one of these addresses has the hosting provider route it there.',
+    about: 'When one of these addresses moves to another node, that node asks your hosting provider to reroute it.',
     emptyWhy: 'Add one if your floating or failover IPs move only through the API of your hosting provider.',
     removeWhy: 'The addresses stay routed where they are, and a failover no longer moves their traffic.',
     types: { 'hetzner-cloud': 'Hetzner Cloud', 'hetzner-robot': 'Hetzner Robot', program: 'Your own program' },

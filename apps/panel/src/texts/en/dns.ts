@@ -2,7 +2,7 @@
 export const dns = {
   dns: {
     service: 'DNS service',
-    noService: 'The cluster does not answer DNS questions. With a DNS service, sites can have zones.',
+    noService: 'The cluster does not answer DNS queries. With a DNS service, sites can have zones.',
     serviceSummary: (nameServers: readonly string[], addresses: readonly string[]) =>
       `${nameServers.join(', ')} at ${addresses.join(', ')}`,
     about: "With a zone, you manage the DNS records of one of the site's domains here.",

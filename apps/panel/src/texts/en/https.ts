@@ -27,7 +27,8 @@ export const https = {
   trustedProxies: {
     title: 'Trusted proxies',
     about: 'Sites accept a visitor’s address and scheme from these CDNs and load balancers.',
-    emptyWhy: 'Add one if a site is behind Cloudflare or a load balancer. Otherwise the site sees only the proxy.',
+    emptyWhy:
+      'Add one if a site is behind Cloudflare or an external load balancer. Otherwise the site sees only the proxy.',
     types: { header: 'Header', cloudflare: 'Cloudflare', 'proxy-protocol': 'PROXY protocol' },
     allSites: 'All sites',
     networkCount: (count: number) => `${count} networks`,

@@ -220,7 +220,7 @@ export const redundancy = {
     },
     confirmedBy: (name: string) => `Confirmation by ${name}`,
     kept: 'Connections kept',
-    lost: 'Lost',
+    lost: 'Connections lost',
     unknown: 'Unknown',
     epoch: 'Epoch',
     gap: 'Gap',

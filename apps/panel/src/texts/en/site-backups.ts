@@ -9,7 +9,8 @@ export const siteBackups = {
       failed: '(the last test restore failed)',
     },
     title: 'Backups',
-    about: 'A backup has the site’s files, mail and databases. Make one before a risky change, such as an update.',
+    about:
+      'A backup has the site’s files, mail and databases. Empty databases are skipped. Make one before a risky change, such as an update.',
     listing: 'Reading the list of backups…',
     path: 'Path',
     pathHelp: 'Instead of selecting a file, you can enter its path, such as html/css/style.css.',
