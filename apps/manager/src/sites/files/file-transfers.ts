@@ -1,4 +1,4 @@
-import { applyDecorators, HttpCode, Injectable } from '@nestjs/common';
+import { applyDecorators, Injectable } from '@nestjs/common';
 import { ApiBody, ApiConsumes, ApiHeader, ApiResponse } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import { BYTES } from '../../platform/http/bodies/streamed-bodies.js';
@@ -21,7 +21,6 @@ export const Downloads = (): MethodDecorator =>
 
 export const Uploads = (): MethodDecorator =>
   applyDecorators(
-    HttpCode(204),
     ApiConsumes(BYTES),
     ApiBody({ ...CONTENTS, required: false }),
     ApiHeader({
@@ -35,7 +34,6 @@ export const Uploads = (): MethodDecorator =>
 
 export const ChangesFiles = (): MethodDecorator =>
   applyDecorators(
-    HttpCode(204),
     ApiResponse({ status: 204, description: 'The action is complete.' }),
     Creates(...FILE_REFUSALS, 'name-taken'),
   );

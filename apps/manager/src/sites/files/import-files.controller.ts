@@ -1,4 +1,4 @@
-import { Body, Controller, Get, Post, Put, Query, Res } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Post, Put, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import { FILE_LIMITS, STAGED_PREFIX } from '#libs/contracts';
@@ -46,6 +46,7 @@ export class ImportFilesController {
 
   /** Uploads an archive or a dump into a node's import directory. It may use half of the free space there. */
   @Put('content')
+  @HttpCode(204)
   @Uploads()
   async upload(
     @CurrentActor() actor: Actor,
@@ -58,6 +59,7 @@ export class ImportFilesController {
 
   /** Deletes entries of a node's import directory. */
   @Post('remove')
+  @HttpCode(204)
   @ChangesFiles()
   async remove(@CurrentActor() actor: Actor, @IdParam() id: string, @Body() { paths }: FileSelection): Promise<void> {
     await this.files.change(await this.files.accessImports(actor, id), { action: 'remove', paths });

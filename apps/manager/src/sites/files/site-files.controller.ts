@@ -1,4 +1,4 @@
-import { Body, Controller, Get, Post, Put, Query, Res } from '@nestjs/common';
+import { Body, Controller, Get, HttpCode, Post, Put, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -55,6 +55,7 @@ export class SiteFilesController {
 
   /** Uploads a file, and creates its directory. An existing file is replaced in one step, and keeps its mode. */
   @Put('content')
+  @HttpCode(204)
   @Uploads()
   async upload(
     @CurrentActor() actor: Actor,
@@ -67,6 +68,7 @@ export class SiteFilesController {
 
   /** Creates a directory, with its parents. */
   @Post('make-directory')
+  @HttpCode(204)
   @ChangesFiles()
   async makeDirectory(@CurrentActor() actor: Actor, @IdParam() id: string, @Body() { path }: FilePath): Promise<void> {
     await this.files.change(await this.files.accessSite(actor, id), { action: 'make-directory', path });
@@ -74,6 +76,7 @@ export class SiteFilesController {
 
   /** Renames or moves files and directories. It replaces nothing. */
   @Post('move')
+  @HttpCode(204)
   @ChangesFiles()
   async move(@CurrentActor() actor: Actor, @IdParam() id: string, @Body() { paths, to }: PlaceFiles): Promise<void> {
     await this.files.change(await this.files.accessSite(actor, id), { action: 'move', paths, to });
@@ -81,6 +84,7 @@ export class SiteFilesController {
 
   /** Copies files and directories. It replaces nothing. */
   @Post('copy')
+  @HttpCode(204)
   @ChangesFiles()
   async copy(@CurrentActor() actor: Actor, @IdParam() id: string, @Body() { paths, to }: PlaceFiles): Promise<void> {
     await this.files.change(await this.files.accessSite(actor, id), { action: 'copy', paths, to });
@@ -88,6 +92,7 @@ export class SiteFilesController {
 
   /** Deletes files, and directories with their contents. */
   @Post('remove')
+  @HttpCode(204)
   @ChangesFiles()
   async remove(@CurrentActor() actor: Actor, @IdParam() id: string, @Body() { paths }: FileSelection): Promise<void> {
     await this.files.change(await this.files.accessSite(actor, id), { action: 'remove', paths });
@@ -95,6 +100,7 @@ export class SiteFilesController {
 
   /** Sets the permissions of files and directories. */
   @Post('set-mode')
+  @HttpCode(204)
   @ChangesFiles()
   async setMode(
     @CurrentActor() actor: Actor,
@@ -106,6 +112,7 @@ export class SiteFilesController {
 
   /** Packs files and directories into a new archive, which visitors cannot read. */
   @Post('pack')
+  @HttpCode(204)
   @ChangesFiles()
   async pack(@CurrentActor() actor: Actor, @IdParam() id: string, @Body() { paths, to }: PackFiles): Promise<void> {
     await this.files.change(await this.files.accessSite(actor, id), { action: 'pack', paths, to });
@@ -113,6 +120,7 @@ export class SiteFilesController {
 
   /** Unpacks a ZIP, tar or 7z archive. Files are put in place only after the whole archive has been checked. */
   @Post('unpack')
+  @HttpCode(204)
   @ChangesFiles()
   async unpack(
     @CurrentActor() actor: Actor,
