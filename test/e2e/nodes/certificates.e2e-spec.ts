@@ -72,7 +72,7 @@ describe('the certificates of the manager and of Redis', () => {
   it('are renewed before they expire, and Redis presents the new one without a restart', async () => {
     const { port } = cluster.stores.redisTls ?? { port: 0 };
     const { pid } = cluster.stores.redis;
-    await eventually('Redis to load its certificate', 10_000, async () => (await look(port)).days === 825);
+    await eventually('Redis to load its certificate', 10_000, async () => (await look(port)).days === 820);
     expect(cluster.stores.redis.pid).toBe(pid);
   });
 
@@ -90,7 +90,7 @@ describe('the certificates of the manager and of Redis', () => {
     await eventually('the old certificate', 10_000, async () => (await look(apiPort)).days === 25);
     const { socket } = await look(apiPort);
     await watch().work();
-    await eventually('the renewed one', 10_000, async () => (await look(apiPort)).days === 825);
+    await eventually('the renewed one', 10_000, async () => (await look(apiPort)).days === 820);
     const answer = new Promise<string>((resolve) => socket.once('data', (data: Buffer) => resolve(data.toString())));
     socket.write('GET /readyz HTTP/1.1\r\nhost: manager\r\n\r\n');
     expect(await answer).toMatch(/^HTTP\/1.1 200/);

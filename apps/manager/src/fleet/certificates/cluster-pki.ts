@@ -11,7 +11,8 @@ import { writeWhole } from '../../platform/common/whole-file.js';
  * longer than the lifetime of any certificate that the CA signs.
  */
 const CA_YEARS = 10;
-const SERVER_DAYS = 825;
+/** macOS and iOS reject a lifetime of more than 825 days, which includes the day by which it is backdated. */
+const SERVER_DAYS = 820;
 
 /** The cluster's id and CA, as stored in `<stateDir>/pki`. */
 export interface ClusterPki {
