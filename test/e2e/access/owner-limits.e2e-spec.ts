@@ -272,7 +272,9 @@ describe('a site that an operator has suspended', () => {
     expect(actions.length).toBeGreaterThan(10);
     for (const { method, path, example } of actions) {
       const url = path.replace('/api/v1/sites/{id}', site.path);
-      const answer = await (method === 'DELETE' ? site.owner.delete(url, ANY) : site.owner.post(url, example ?? {}));
+      const answer = await (method === 'DELETE'
+        ? site.owner.delete(url, ANY)
+        : site.owner.call(method === 'PUT' ? 'put' : 'post', url).send(example ?? {}));
       expect(answer.status, `${method} ${path}`).toBe(403);
     }
   });

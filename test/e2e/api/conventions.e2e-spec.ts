@@ -434,7 +434,10 @@ describe('every POST', () => {
 
 describe('every body', () => {
   it('with an unknown field is refused, and the error names the field', async () => {
-    for (const route of routes.filter(({ requestBody }) => requestBody !== undefined)) {
+    // The body of an upload is the file, which has no fields.
+    for (const route of routes.filter(
+      ({ requestBody, path }) => requestBody !== undefined && !path.endsWith('files/content'),
+    )) {
       const test = admin.call(route.method, anywhere(route), { 'if-match': '*' });
       const answer = await test.send({ fieldThatNobodyKnows: 1 });
       const name = nameOf(route);

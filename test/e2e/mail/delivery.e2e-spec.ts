@@ -34,8 +34,12 @@ const cli = (line: string, expected = 0): Promise<string> => runCli(cluster.mana
 const readSection = () => nodes[0].document?.sections?.mail;
 const readRecords = async (path: string) =>
   ((await cluster.admin.get(path)).body as { status: { records: MailRecord[] } }).status.records;
-const setAgents = (version: string) =>
-  cluster.manager.query(`UPDATE machine SET facts = facts || '{"agentVersion": "${version}"}'`);
+
+async function setAgents(version: string): Promise<void> {
+  for (const node of nodes) node.agentVersion = version;
+  const readVersions = () => cluster.manager.query(`SELECT DISTINCT facts ->> 'agentVersion' AS version FROM machine`);
+  await expect.poll(readVersions, PATIENT).toEqual([{ version }]);
+}
 
 async function create(path: string, body: object): Promise<string> {
   const answer = await cluster.admin.post(path, body);
