@@ -24,7 +24,7 @@ export function addOrder(noun: Command, sessionOf: SessionOf, prompt: Prompt): v
     .option('--email <address>', "the customer's contact address")
     .option('--external-id <text>', 'the ID of the account in a billing system')
     .option('--login <name>', 'the name of the login (default: the name of the account)')
-    .option('--password', 'prompt for a password; without one, the login can only use sign-in links')
+    .option('--password', 'prompt for a password; without one, the customer needs a sign-in link or a reset')
     .action(async (name: string, domain: string, options: OrderOptions, command: Command) => {
       const session = sessionOf(command);
       const { wait: _wait, dryRun: _dryRun, password: isAsked, ...fields } = options;

@@ -45,7 +45,7 @@ export const sitePhp = {
       cpuPercent: '0 means no limit. Busy sites then get equal shares.',
       processes: 'For PHP and cron jobs together.',
       phpWorkers: 'Further requests wait.',
-      mailsPerHour: 'Through the mail relay. With 0, the site cannot send mail.',
+      mailsPerHour: 'This counts the site’s outgoing mail. With 0, the site cannot send mail.',
       databaseMegabytes: 'The owner can add databases until their quotas add up to this. 0 means no limit.',
       databaseConnections: 'The database users get equal shares, each at most half.',
     },
