@@ -25,7 +25,7 @@ const listHeldSites = (): string[] | undefined =>
   sections().sites?.served.flatMap(({ user, state }) => (state === 'paused' ? user : []));
 const isAdminerLocked = (): boolean | undefined =>
   sections()
-    .databases?.flatMap(({ users }) => users)
+    .databaseServers?.flatMap(({ users }) => users)
     .find(({ name }) => name.startsWith('adminer_'))?.isLocked;
 const readAlarms = async (): Promise<string> =>
   ((await cluster.admin.get('/alarms')).body as { items: Schemas['AlarmView'][] }).items

@@ -493,7 +493,7 @@ describe('a site', () => {
   it('imports files that another panel exported', async () => {
     await chooseAction(page, 'Import…');
     const dialog = page.getByRole('dialog');
-    await dialog.getByText('Copy directories and tar files to /srv/imports on filer-1').waitFor();
+    await dialog.getByText('copy an archive or a directory to /srv/imports on filer-1').waitFor();
     await dialog.getByLabel('Source').selectOption('cpanel-shop.tar.gz');
     await dialog.getByLabel('Document root').selectOption('homedir/public_html');
     await dialog.getByText('812 files, 256 MiB').waitFor();
