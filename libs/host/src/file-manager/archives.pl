@@ -1,6 +1,8 @@
 # Packs and unpacks archives with bsdtar, which refuses entries that contain ".." or lie behind a link.
 use strict;
 use warnings;
+use Errno ();
+use IO::Handle ();
 use POSIX ();
 
 our ($root, %order, $child, $MULTIBYTE);
@@ -37,6 +39,20 @@ sub run_writer {
   refuse('conflict', "$failure: " . ($first // 'the program was killed') =~ s{\Q$root\E/}{}gr);
 }
 
+# NFS reports a full quota only when a file is closed or synced, and bsdtar ignores errors in closing.
+sub assert_written {
+  my ($work, $what) = @_;
+  # This makes the single syncs fast. Its own result would include the errors of other sites.
+  system 'sync', '--file-system', $work;
+  walk(sub {
+    return if !(lstat($_[0]) && -f _);
+    my $file = open_regular_file($_[0]);
+    return if $file->sync;
+    refuse_for_space($what) if $!{EDQUOT} || $!{ENOSPC};
+    refuse('conflict', "Cannot write $what: $!.");
+  }, $work);
+}
+
 sub assert_bsdtar { -x $BSDTAR or refuse('unavailable', 'Archives need the package libarchive-tools, which is not installed.') }
 
 sub is_utf8 { $_[0] =~ s/$MULTIBYTE//gr !~ /[\x80-\xff]/ }
@@ -67,6 +83,7 @@ sub perform_pack {
   run_writer(shown($archive), 'Nothing was packed', $BSDTAR, '-cf', "$work/archive", @options, @names);
   # An archive of a site holds its passwords, so visitors cannot download it until the owner changes its mode.
   chmod 0600, "$work/archive";
+  assert_written($work, shown($archive));
   place_new("$work/archive", $archive);
   return '';
 }
@@ -137,10 +154,9 @@ sub perform_unpack {
   run_writer('the contents of ' . shown($archive), $UNPACK_FAILED, $BSDTAR, '-xf', $archive, @options, '-C', $work);
   chmod 0700, $work;
   vet_entries($work, $directory);
+  assert_written($work, 'the contents of ' . shown($archive));
   make_directories($directory);
   my @renames = plan_merge($work, $directory);
-  # A power cut must not replace a whole file with an empty one.
-  run_writer(shown($archive), $UNPACK_FAILED, 'sync', '--file-system', $work) if $order{replacesFiles} eq 'true';
   rename $_->[0], $_->[1] or fail('finish unpacking at', $_->[1]) for @renames;
   return '';
 }

@@ -8,6 +8,7 @@ use Errno ();
 our ($root, %order, @paths, $child);
 our $TEMPORARY_NAME = qr/\A\.directorate-unfinished-[0-9a-f]{16}\z/;
 my @temporary_paths;
+my $REMOVAL_ATTEMPTS = 8;
 
 my $TAIL = qr/[\x80-\xbf]/;
 our $MULTIBYTE = qr/[\xc2-\xdf]$TAIL | (?:\xe0[\xa0-\xbf] | [\xe1-\xec\xee\xef]$TAIL | \xed[\x80-\x9f])$TAIL
@@ -138,7 +139,10 @@ sub make_work_directory {
 sub clean_up {
   local $SIG{TERM} = local $SIG{HUP} = 'IGNORE';
   if ($child) { kill 'KILL', $child; waitpid $child, 0; undef $child }
-  eval { remove_tree($_) } for splice @temporary_paths;
+  for my $path (splice @temporary_paths) {
+    # NFS keeps a deleted file under another name until the cached writes of a killed program have ended.
+    for (1 .. $REMOVAL_ATTEMPTS) { last if eval { remove_tree($path); 1 }; sleep 1 }
+  }
 }
 
 sub read_output {

@@ -51,10 +51,14 @@ async function exceedQuota(editor: Editor, uid: number): Promise<void> {
   await pipeProgram({ program: 'tar', args: ['-czf', join(directory, 'big.tar.gz'), '-C', directory, 'page.html'] });
   await editor.run('upload', join(directory, 'big.tar.gz'), '/');
   await expectNoSpace(editor.run('unpack', 'big.tar.gz', 'html', '--replace'));
+  await expectNoSpace(editor.run('unpack', 'big.tar.gz', 'new'));
   await editor.save('ballast', randomBytes(0.75 * QUOTA_BYTES));
   // A file of this size is not checked in advance, so the NFS server refuses it during the save.
   await expectNoSpace(editor.save('html/page.html', randomBytes(0.5 * QUOTA_BYTES)));
-  const find = `find /srv/www/${SITE}/ -name '.directorate-unfinished*' -o -name '.nfs*'`;
+  await expectNoSpace(editor.run('pack', 'ballast.zip', 'ballast'));
+  // The errors of the earlier writes must not fail an archive that fits.
+  await editor.run('unpack', 'pages.zip', 'copy', '--replace');
+  const find = `find /srv/www/${SITE}/ -path '*/.directorate-unfinished*' -o -name '.nfs*'`;
   expectEqual(await asUser(cluster.lab.machine(NODE_B.name), uid, find), [0, ''], 'the unfinished files');
 }
 
