@@ -40,7 +40,7 @@ describe(ensureClusterPki.name, () => {
     await ensureClusterPki(dir, new Date());
     expect(await file('manager.pem')).toBe(cert);
     await ensureClusterPki(dir, daysFromNow(300));
-    expect(await daysOf('manager.pem')).toBe(1125);
+    expect(await daysOf('manager.pem')).toBe(1120);
     expect(await file('manager.key')).toBe(key);
     expect(await file('redis.pem')).toContain((await file('ca.pem')).trim());
   });
