@@ -1,5 +1,4 @@
 import type { EntityManager } from 'typeorm';
-import { readClaims } from '../../databases/model/claims.js';
 import type { ServiceCondition } from '../../databases/status/service-conditions.js';
 import type { Issued } from '../../https/model/automatic-certificate.js';
 import { readThumbprint } from '../../https/model/read-certificates.js';
@@ -7,7 +6,12 @@ import { groupBy } from '../../platform/common/group-by.js';
 import { TimeSlice } from '../../platform/common/time-slice.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { statusOfCertificate } from '../../sites/core/certificate.js';
-import { type BackupTimes, readBackupTimes } from '../../sites/model/backup-times.js';
+import {
+  type BackupTimes,
+  readBackupTimes,
+  readUnsavedDatabases,
+  type UnsavedDatabase,
+} from '../../sites/model/backup-times.js';
 import type { CertificateCountsView, HealthSummaryView, SiteBackupCountsView } from './summary.dto.js';
 
 export type SiteFigures = Pick<HealthSummaryView, 'certificates' | 'siteBackups'>;
@@ -45,15 +49,18 @@ export async function readSiteFigures(tx: EntityManager, now: Date, services: Da
   }
   return {
     certificates: countCertificates(lifetimes, now),
-    siteBackups: countBackups(sites, await readBackupTimes(tx), now, await readIdsWithTables(tx, services)),
+    siteBackups: countBackups(
+      sites,
+      await readBackupTimes(tx),
+      now,
+      listSitesAtRisk(await readUnsavedDatabases(tx), services),
+    ),
   };
 }
 
-/** Returns the ids of the sites that have a database with contents. */
-async function readIdsWithTables(tx: EntityManager, services: DatabaseSizes): Promise<Set<string>> {
-  const filled = (await readClaims(tx, 'database')).filter(
-    ({ name, serviceId, objectId }) => objectId !== null && (services.get(serviceId ?? '')?.sizes.get(name) ?? 0) > 0,
-  );
+/** Empty databases are not backed up. One whose size is unknown, because its server is down, may have contents. */
+export function listSitesAtRisk(unsaved: readonly UnsavedDatabase[], services: DatabaseSizes): Set<string> {
+  const filled = unsaved.filter(({ name, serviceId }) => services.get(serviceId)?.sizes.get(name) !== 0);
   return new Set(filled.map(({ siteId }) => siteId));
 }
 
@@ -78,17 +85,16 @@ export function countBackups(
   sites: readonly Pick<Row, 'id' | 'createdAt'>[],
   times: readonly Pick<BackupTimes, 'siteId' | 'part' | 'backedUpAt' | 'hasFailedVerification'>[],
   now: Date,
-  idsWithTables: ReadonlySet<string>,
+  idsAtRisk: ReadonlySet<string>,
 ): SiteBackupCountsView {
   const isRecent = (at: Date | null): boolean => at !== null && now.getTime() - at.getTime() < RECENT_BACKUP_MS;
   const bySite = groupBy(times, ({ siteId }) => siteId);
   const counts: SiteBackupCountsView = { total: sites.length, recent: 0, overdue: 0, damaged: 0, lastAt: null };
   for (const { id, createdAt } of sites) {
-    // Empty databases are not backed up, and so have no time.
-    const parts = (bySite.get(id) ?? []).filter(
-      ({ part, backedUpAt }) => part === 'files' || backedUpAt !== null || idsWithTables.has(id),
-    );
-    if (parts.length > 0 && parts.every(({ backedUpAt }) => isRecent(backedUpAt))) counts.recent += 1;
+    // `idsAtRisk` says whether the databases without a time matter.
+    const parts = (bySite.get(id) ?? []).filter(({ part, backedUpAt }) => part === 'files' || backedUpAt !== null);
+    if (!idsAtRisk.has(id) && parts.length > 0 && parts.every(({ backedUpAt }) => isRecent(backedUpAt)))
+      counts.recent += 1;
     else if (!isRecent(createdAt)) counts.overdue += 1;
     if (parts.some(({ hasFailedVerification }) => hasFailedVerification)) counts.damaged += 1;
     for (const { backedUpAt } of parts)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import type { AvailabilityState } from '../../fleet/availability/availability.dto.js';
 import type { SiteCause } from '../../sites/core/site-availability.dto.js';
 import { countAvailability, groupSiteProblems, writeHeadline } from './headline.js';
-import { countBackups, countCertificates } from './site-figures.js';
+import { countBackups, countCertificates, listSitesAtRisk } from './site-figures.js';
 
 const NOW = new Date('2026-06-01T00:00:00Z');
 const day = (offset: number): Date => new Date(NOW.getTime() + offset * 86_400_000);
@@ -62,4 +62,14 @@ it('excuses a database without any backup only while it is empty', () => {
   const times = [backup('a', 'files', NOW), backup('a', 'databases', null)];
   expect(countBackups(sites, times, NOW, new Set())).toMatchObject({ recent: 1, overdue: 0 });
   expect(countBackups(sites, times, NOW, new Set(['a']))).toMatchObject({ recent: 0, overdue: 1 });
+});
+
+it('does not count a site as backed up if only one of its databases is, or if the size of another is unknown', () => {
+  const times = [backup('a', 'files', NOW), backup('a', 'databases', NOW)];
+  const countRecent = (sizes: [string, number][]) => {
+    const services = new Map([['main', { sizes: new Map(sizes) }]]);
+    const atRisk = listSitesAtRisk([{ siteId: 'a', serviceId: 'main', name: 'second' }], services);
+    return countBackups([{ id: 'a', createdAt: day(-9) }], times, NOW, atRisk).recent;
+  };
+  expect([countRecent([['second', 0]]), countRecent([['second', 65_536]]), countRecent([])]).toEqual([1, 0, 0]);
 });

@@ -33,3 +33,19 @@ const TIMES = `SELECT s.id AS "siteId", s.name AS site, owned.part,
 /** Without `siteIds`, reads all sites that are not archived. */
 export const readBackupTimes = (tx: EntityManager, siteIds: readonly string[] | null = null): Promise<BackupTimes[]> =>
   rowsOf(tx, TIMES, [siteIds]);
+
+export interface UnsavedDatabase {
+  readonly siteId: string;
+  readonly serviceId: string;
+  readonly name: string;
+}
+
+/** Lists the databases that are in no backup. */
+export const readUnsavedDatabases = (tx: EntityManager): Promise<UnsavedDatabase[]> =>
+  rowsOf(
+    tx,
+    `SELECT c.site_id AS "siteId", c.service_id AS "serviceId", c.name FROM database_claim c
+     JOIN site_object o ON o.site_id = c.site_id AND o.kind = c.kind AND o.name = c.name
+     LEFT JOIN backup_part p ON p.subject_id = c.service_id AND p.key = c.id::text
+     WHERE c.kind = 'database' AND c.purged_at IS NULL AND p.backed_up_at IS NULL`,
+  );
