@@ -42,7 +42,8 @@ sub run_writer {
 # NFS reports a full quota only when a file is closed or synced, and bsdtar ignores errors in closing.
 sub assert_written {
   my ($work, $what) = @_;
-  # This makes the single syncs fast. Its own result would include the errors of other sites.
+  # Flushing all files at once is much faster than one by one. Its result would include the errors of other sites, so
+  # each file is still synced afterwards to get its own.
   system 'sync', '--file-system', $work;
   walk(sub {
     return if !(lstat($_[0]) && -f _);

@@ -25,15 +25,21 @@ const lacks = <Item,>(list: { data: { items: Item[] } | undefined }, fits: (item
   list.data?.items.some(fits) === false;
 
 /** Finds out what the cluster lacks for a site. What is not known yet does not count as missing. */
-export function useMissing(enabled: boolean): Record<Prerequisite, boolean> {
+export function useMissing(isEnabled: boolean, only?: Prerequisite): Record<Prerequisite, boolean> {
+  const asks = (what: Prerequisite): boolean => isEnabled && (only ?? what) === what;
   const authorities = kindQuery<Schemas['CertificateAuthorityView']>(kindOf('certificate-authority'));
   return {
-    appServer: lacks(useQuery({ ...nodesQuery, enabled }), ({ spec }) => spec.roles.includes('app-server')),
-    store: lacks(useQuery({ ...storesQuery, enabled })),
-    address: lacks(useQuery({ ...addressesQuery, enabled }), ({ spec }) => spec.purpose === 'virtual-ip'),
-    database: lacks(useQuery({ ...kindQuery(kindOf('database-service')), enabled })),
-    mail: lacks(useQuery({ ...kindQuery(kindOf('mail-service')), enabled })),
-    authority: lacks(useQuery({ ...authorities, enabled }), ({ spec }) => spec.enabled),
+    appServer: lacks(useQuery({ ...nodesQuery, enabled: asks('appServer') }), ({ spec }) =>
+      spec.roles.includes('app-server'),
+    ),
+    store: lacks(useQuery({ ...storesQuery, enabled: asks('store') })),
+    address: lacks(
+      useQuery({ ...addressesQuery, enabled: asks('address') }),
+      ({ spec }) => spec.purpose === 'virtual-ip',
+    ),
+    database: lacks(useQuery({ ...kindQuery(kindOf('database-service')), enabled: asks('database') })),
+    mail: lacks(useQuery({ ...kindQuery(kindOf('mail-service')), enabled: asks('mail') })),
+    authority: lacks(useQuery({ ...authorities, enabled: asks('authority') }), ({ spec }) => spec.enabled),
   };
 }
 
@@ -52,5 +58,5 @@ export function Missing({ what }: { what: Prerequisite }): ReactElement {
 
 /** Warns an operator if the cluster lacks what a tab of a site needs. */
 export function WarnIfMissing({ what }: { what: Prerequisite }): ReactElement | null {
-  return useMissing(useMay('sites:write'))[what] ? <Missing what={what} /> : null;
+  return useMissing(useMay('sites:write'), what)[what] ? <Missing what={what} /> : null;
 }

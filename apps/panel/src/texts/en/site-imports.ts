@@ -16,7 +16,7 @@ export const siteImports = {
     option: (name: string, size: string | null) => (size === null ? `${name} (directory)` : `${name} (${size})`),
     account: 'Import the databases and cron jobs of a cPanel backup instead of its files',
     accountHelp:
-      'Do this before you import the files. Tick this before you upload the backup, so that it also reaches the nodes of the databases and the mail.',
+      'Import these before the files. If you upload the backup, select this option first, so that the database and mail nodes get the backup too.',
     mail: 'Import the mail of a cPanel backup instead of its files',
     mailHelp: 'A backup that you copy by hand must also be on the node that runs the mail service.',
     pages: 'Document root',
