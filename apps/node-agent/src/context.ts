@@ -19,6 +19,7 @@ import type { Clock } from './shared/clock.js';
 import type { Log } from './shared/log.js';
 import type { NewEvent } from './shared/new-event.js';
 import { StateDirectory } from './shared/state-directory.js';
+import { PendingEffects } from './machine-state/pending-effects.js';
 
 /** The dependencies that differ between a real agent and an agent in a test. */
 export interface AgentContext {
@@ -45,6 +46,7 @@ export interface FeatureContext extends AgentContext, Wakers {
   /** Whether this host's disk came from another host. If so, the agent must not act as that node. */
   readonly isCopy: () => boolean;
   readonly outbox: ReportOutbox;
+  readonly effects: PendingEffects;
   /** Returns the network device on the cluster's segment. */
   readonly device: () => string;
   readonly ownAddresses: () => readonly OwnAddress[];
@@ -103,6 +105,7 @@ export async function createContext(agent: AgentContext, wakers: Wakers): Promis
     journal,
     events,
     outbox,
+    effects: new PendingEffects(clock),
     document: () => documents.current(),
     member: () => identity.member(),
     isCopy: () => copyCheck.reason() !== null,

@@ -23,6 +23,7 @@ import { NodeLock } from './node-lock.js';
 import { OutageMode } from './outage-mode.js';
 import { Spool } from './spool/spool.js';
 import { GATEWAY_VERSION } from './version.js';
+import type { Health } from './http/health.controller.js';
 
 const BEAT_MS = 1000;
 const LOST_CLAIMS_MAX = 1000;
@@ -84,6 +85,8 @@ export class Gateway {
       this.closesAtMs = this.isDraining ? (this.closesAtMs ?? performance.now() + GRACE_MS) : null;
       this.http.keepAlive(!this.isDraining);
       if (this.isDraining) void this.smpp.endBinds();
+      // Open new ports and ask for new links now, unless the gateway has not started yet.
+      if (this.timer !== undefined) this.beat();
     });
     this.journal = new JournalClient({
       access: () => now().file,
@@ -142,7 +145,7 @@ export class Gateway {
     this.intake = new Intake({ now, dispatcher: this.dispatcher, allowances, isClosed });
     const { credentials, intake, configuration, received } = this;
     this.http = new HttpListener(
-      { credentials, intake, store, configuration, received, health: () => this.refusal },
+      { credentials, intake, store, configuration, received, health: () => this.describeHealth() },
       complain(),
     );
     this.smpp = new SmppListener({
@@ -236,6 +239,11 @@ export class Gateway {
     if (!isDown) return fault === null ? null : `Messages cannot be stored: ${fault}.`;
     const { refusal } = this.spool;
     return refusal === null ? null : `Messages cannot be stored: ${fault}, and ${refusal}.`;
+  }
+
+  private describeHealth(): ReturnType<Health> {
+    const isStarting = [...this.links.all.values()].some((link) => link.isStarting);
+    return { refusal: this.refusal, configuration: isStarting ? null : this.configuration.now.digest };
   }
 
   private beat(): void {

@@ -329,3 +329,6 @@ export const COMMAND_JOB = 'command';
 /** The Redis key in which the manager answers a node's `firewallPlanRequest`. */
 export const firewallPlanKey = (machineId: string, requestId: string): string =>
   `${redisPrefix(machineId)}:firewall:${requestId}`;
+
+/** The part of the result of `machine-state.apply` that says what is not in force yet. Agents before 0.4 leave it out. */
+export const applyResult = z.object({ pending: z.array(z.string().max(500)).max(20) });

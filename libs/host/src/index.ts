@@ -108,3 +108,6 @@ export { ADMIT_SESSION_SCRIPT, renderConnectionScript, START_SESSION_SCRIPT } fr
 export { findShellObstacle } from './shell/shell-trial.js';
 export { startSiteCommand } from './shell/site-command.js';
 export { type FileArea, startFileWorker } from './file-manager/file-worker.js';
+export { hasHandledSignal } from './processes/signal-handlers.js';
+export { startServiceWatchdog } from './processes/service-watchdog.js';
+export { listAcceptingNginxWorkers } from './sites/nginx-workers.js';

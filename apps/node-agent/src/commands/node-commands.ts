@@ -12,12 +12,17 @@ import type { Diagnosis } from './diagnosis.js';
 import { installPackages, type PackageParts } from './install-packages.js';
 import type { LeaveCluster } from './leave-cluster.js';
 import type { SystemCommands } from './system-commands.js';
+import type { PendingEffects } from '../machine-state/pending-effects.js';
+import { oneLine } from '../shared/one-line.js';
+
+const PENDING_MAX = 5;
 
 export interface NodeCommandParts {
   readonly identity: IdentityStore;
   readonly renewal: CertificateRenewal;
   readonly documents: DocumentStore;
   readonly reconciler: Reconciler;
+  readonly effects: PendingEffects;
   readonly reporter: Pick<Reporter, 'wake'>;
   readonly diagnosis: Diagnosis;
   readonly leaveCluster: LeaveCluster;
@@ -43,8 +48,11 @@ export function nodeCommands(parts: NodeCommandParts) {
       const { appliedRevision, failures, steps } = await parts.reconciler.wake();
       const result = { revision: state.revision, appliedRevision, steps, failures, listHashes: state.listHashes };
       const failure = failures.find((one) => one.isPending !== true && isInTheWay(one));
-      if (failure === undefined) return result;
-      throw new CommandFailed('apply-failed', `${failure.subject}: ${failure.message}`, result);
+      if (failure !== undefined)
+        throw new CommandFailed('apply-failed', `${failure.subject}: ${failure.message}`, result);
+      const unfinished = failures.filter(isInTheWay).map(({ message }) => message);
+      const pending = [...unfinished, ...(await parts.effects.waitForAll())].slice(0, PENDING_MAX);
+      return pending.length === 0 ? result : { ...result, pending: pending.map((one) => oneLine(one, 500)) };
     },
     'diagnosis.collect': () => parts.diagnosis.collect(),
     'manager.moved': async ({ endpoints }) => {

@@ -15,6 +15,7 @@ import {
   SupervisedProgram,
   type SupervisionOptions,
 } from './supervised-program.js';
+import type { EffectSink } from '../machine-state/pending-effects.js';
 
 /** Everything that the agent must know to keep one of its programs running. */
 export interface DaemonDefinition {
@@ -32,6 +33,8 @@ export interface DaemonDefinition {
   /** The logs that the program writes itself. They are rotated, as is the file with its output. */
   readonly logs?: readonly string[];
   readonly probe: Probe;
+  /** If true, a change that starts the program is confirmed only when the program answers its probe. */
+  readonly isStartAwaited?: boolean;
   /** Restarts the program after a package update, unless that would interrupt a service. If absent, it keeps running. */
   readonly restartAfterUpdate?: (process: BackgroundProcess) => Promise<RestartOutcome>;
 }
@@ -39,6 +42,7 @@ export interface DaemonDefinition {
 /** What a feature needs from the agent to run daemons. */
 export interface DaemonContext extends Pick<SupervisionOptions, 'processes' | 'clock' | 'random' | 'onChange'> {
   readonly bootId: string;
+  readonly effects?: EffectSink;
   /** Finds the programs that listen on a port. By default, the kernel is asked. */
   readonly host?: Pick<SitePort, 'holders'>;
 }
@@ -183,7 +187,16 @@ export class Daemon {
       if (holder !== null) return holder;
     }
     const fault = await this.program.revive(async () => ({ ...(await command()), stopTimeoutSeconds }));
-    return fault === null ? null : `${this.title}: ${fault}`;
+    if (fault !== null) return `${this.title}: ${fault}`;
+    if (this.definition.isStartAwaited === true) this.expectAnswer();
+    return null;
+  }
+
+  private expectAnswer(): void {
+    this.home.effects?.expect(`${this.title} is still starting.`, async (timeout) => {
+      const process = await this.findProcess();
+      return process === null || (await this.definition.probe.ask(timeout, process)) === 'answered';
+    });
   }
 
   private async disable(): Promise<void> {

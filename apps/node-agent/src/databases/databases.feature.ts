@@ -23,6 +23,7 @@ export function databasesFeature(context: FeatureContext, { backups }: Databases
     log,
     random,
     onService: context.onService,
+    effects: context.effects,
     onChange: context.wakeReporter,
   });
   const { part, transfers } = databases;

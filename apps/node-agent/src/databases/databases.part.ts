@@ -8,8 +8,9 @@ import { oneLine } from '../shared/one-line.js';
 import { DatabaseSockets, type SocketsContext } from './database-sockets.js';
 import { describeMissingPackages, HostedService, type ServiceContext } from './hosted-service.js';
 import type { PairedServer, PairMember } from './pair/pair-member.js';
+import type { EffectSink } from '../machine-state/pending-effects.js';
 
-export type DatabasesContext = ServiceContext & SocketsContext;
+export type DatabasesContext = ServiceContext & SocketsContext & { readonly effects?: EffectSink };
 
 /** The longest time for which a change of the databases delays the other parts of the node. */
 const PATIENCE_MS = 3000;
@@ -69,7 +70,8 @@ export class DatabasesPart implements MachinePart {
     const patienceMs = this.machineId === null ? 0 : PATIENCE_MS;
     this.machineId = document?.machineId ?? '';
     const changed = [...this.services.values()].filter((service) => service.configure(servers.get(service.id) ?? null));
-    const applied = Promise.all(changed.map((service) => service.refresh()));
+    let isApplied = false;
+    const applied = Promise.all(changed.map((service) => service.refresh())).then(() => (isApplied = true));
     const socketFailures = await this.sockets.reconcile(document?.sections?.databaseSockets ?? []);
     if (changed.length > 0) {
       const waited = new AbortController();
@@ -78,6 +80,7 @@ export class DatabasesPart implements MachinePart {
         ? applied
         : Promise.race([applied, this.context.clock.sleep(patienceMs, waited.signal)]));
       waited.abort();
+      this.context.effects?.expect('The database server is still applying the change.', () => isApplied);
     }
     return { aim: '', steps: [], failures: [...socketFailures, ...this.listWanted().flatMap(listFailures)] };
   }

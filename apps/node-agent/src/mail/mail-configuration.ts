@@ -34,7 +34,7 @@ import { type StorageFaults, toMailSites } from './mail-sites.js';
 import { listRuleFiles } from './rules/rule-files.js';
 import { findRevokedSessions, recordSessionTerms } from './session-terms.js';
 
-export interface MailConfigurationOptions extends Pick<MailServersOptions, 'state' | 'places' | 'clock'> {
+export interface MailConfigurationOptions extends Pick<MailServersOptions, 'state' | 'places' | 'clock' | 'effects'> {
   readonly host: MailHost;
   readonly runner: CommandRunner;
   readonly log: Pick<Log, 'warn'>;
@@ -142,9 +142,17 @@ export class MailConfiguration {
     });
     for (const program of pendingReloads) await servers.reload(program);
     pendingReloads.clear();
+    if (hasChanged) await this.expectAccountsToBeRead();
     await this.endRevokedSessions(plan);
     await recordSessionTerms(this.options.places, plan);
     return hasChanged;
+  }
+
+  private async expectAccountsToBeRead(): Promise<void> {
+    const { clock, effects } = this.options;
+    if (!(await this.servers.isRunning('dovecot'))) return;
+    const readAtMs = clock.monotonicMs() + ACCOUNTS_MS;
+    effects?.expect('Dovecot has not read its accounts yet.', () => clock.monotonicMs() >= readAtMs);
   }
 
   private async endRevokedSessions(plan: MailPlan): Promise<void> {

@@ -1,5 +1,5 @@
 import { SITE_UIDS } from '#libs/domain';
-import { type BackgroundProcesses, type ProcessStatus, ProcessTree } from '#libs/host';
+import { type BackgroundProcesses, hasHandledSignal, type ProcessStatus, ProcessTree } from '#libs/host';
 import type { MailPlaces, MailProgram } from '#libs/mail';
 import type { RunningProgram } from '../daemons/running-program.js';
 import { createDaemonHome, type DaemonContext, type DaemonHome } from '../daemons/daemon.js';
@@ -89,8 +89,15 @@ export class MailServers {
   }
 
   async reload(program: MailProgram): Promise<void> {
-    const process = this.daemons[program].recordedProcess();
-    if (process !== null) await this.options.processes.signalLeader(process, 'SIGHUP');
+    const daemon = this.daemons[program];
+    const process = daemon.recordedProcess();
+    if (process === null) return;
+    await this.options.processes.signalLeader(process, 'SIGHUP');
+    // rspamd reads the files about domains and mailboxes without a reload.
+    if (program === 'rspamd') return;
+    this.options.effects?.expect(`${daemon.title} has not loaded its new configuration yet.`, () =>
+      hasHandledSignal(process.pid, 'SIGHUP'),
+    );
   }
 
   /** Ends the IMAP and POP3 sessions of these sites, and the deliveries to them. Clients and Postfix try again. */

@@ -35,6 +35,7 @@ export function mailFeature(
     random,
     bootId,
     onChange: context.onService,
+    effects: context.effects,
     places: PLACES,
     host: host.sites,
     runner: new SpawnRunner(),

@@ -98,6 +98,7 @@ async function createSitesPart(context: FeatureContext, stores: StoreStates): Pr
       places,
       storesFolder: USE_ROOT,
       onChange: context.onService,
+      effects: context.effects,
     }),
     ownCertificate: async () => {
       const own = await createSelfSigned({

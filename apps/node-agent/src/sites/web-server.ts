@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import type { BackgroundProcess, SitePort } from '#libs/host';
+import { type BackgroundProcess, hasHandledSignal, listAcceptingNginxWorkers, type SitePort } from '#libs/host';
 import { Daemon, type DaemonHome } from '../daemons/daemon.js';
 import { CHEAP_RESTART, type Probe } from '../daemons/probe.js';
 import type { ProgramCommand, ProcessPort } from '../daemons/supervised-program.js';
@@ -76,6 +76,7 @@ export class WebServer {
       },
       stopTimeoutSeconds: STOP_SECONDS,
       killsWorkers,
+      isStartAwaited: script === undefined,
       probe: { ...CHEAP_RESTART, ...probe },
     });
   }
@@ -215,8 +216,22 @@ export class WebServer {
     const { loaded } = this.home;
     if (loaded.has(this.name, state)) return;
     // A server that has just started has already read the configuration.
-    if (former?.pid === process.pid && former.startTime === process.startTime) await this.signal('SIGHUP');
+    if (former?.pid === process.pid && former.startTime === process.startTime) await this.reload();
     await loaded.record(this.name, state);
+  }
+
+  private async reload(): Promise<void> {
+    const master = await this.findMaster();
+    if (master === null) return;
+    const listWorkers = async (): Promise<number[]> =>
+      this.definition.script === undefined ? listAcceptingNginxWorkers(master.pid) : [];
+    const former = await listWorkers();
+    await this.home.processes.signalLeader(master, 'SIGHUP');
+    this.home.effects?.expect(
+      `${this.name} has not loaded its new configuration yet.`,
+      async () =>
+        (await hasHandledSignal(master.pid, 'SIGHUP')) && !(await listWorkers()).some((pid) => former.includes(pid)),
+    );
   }
 
   /** Returns null if the server is not installed. */

@@ -16,6 +16,7 @@ export function smsFeature(context: FeatureContext, program: string) {
     random,
     bootId: context.bootId,
     onChange: context.onService,
+    effects: context.effects,
   });
   return {
     load: () => part.load(),

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import { type MachineState, SMS_PORTS, type SmsGatewayFile, type SmsSection } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
@@ -8,6 +9,7 @@ import { createDaemonHome, Daemon, type DaemonContext } from '../daemons/daemon.
 import { askSocket, COSTLY_RESTART, httpGet } from '../daemons/probe.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 import { GatewayHome } from './gateway-home.js';
+import { askGatewayForConfiguration } from './ask-gateway.js';
 
 export interface SmsPartOptions extends DaemonContext {
   /** A separate directory for the gateway's configuration, process records and log. */
@@ -18,6 +20,7 @@ export interface SmsPartOptions extends DaemonContext {
 }
 
 const STARTED = 'started-from';
+const NOT_IN_FORCE = 'The SMS gateway has not loaded the change yet, or is still connecting a link.';
 /** How long a gateway gets to stop. This is longer than it needs to finish the messages in progress. */
 const STOP_SECONDS = 20;
 /**
@@ -107,6 +110,7 @@ export class SmsPart implements MachinePart {
       await this.home.write(text);
       this.text = text;
       steps.push('write the configuration of the SMS gateway');
+      this.options.effects?.expect(NOT_IN_FORCE, (timeout) => this.isInForce(timeout));
     }
     if (this.startedFrom !== present) {
       if (await this.daemon.isRunning()) {
@@ -120,6 +124,12 @@ export class SmsPart implements MachinePart {
     }
     if (!(await this.daemon.isRunning())) await this.home.copyProgram();
     return this.daemon.run();
+  }
+
+  private async isInForce(timeout: AbortSignal): Promise<boolean> {
+    const { text } = this;
+    if (text === null) return true;
+    return (await askGatewayForConfiguration(timeout)) === createHash('sha256').update(text).digest('hex');
   }
 
   /**
@@ -151,7 +161,7 @@ export class SmsPart implements MachinePart {
 
 const pending = (): Failure => ({
   subject: 'SMS gateway',
-  message: 'it is finishing its work before it stops',
+  message: 'The SMS gateway is finishing its work before it stops.',
   isPending: true,
 });
 

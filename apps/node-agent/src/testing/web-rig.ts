@@ -20,6 +20,7 @@ import { WaitingRoom } from '../sites/waiting-room.js';
 import { WebServers } from '../sites/web-servers.js';
 import { SeenStores } from '../storage/store-states.js';
 import { documentOf } from './machine-rig.js';
+import { PendingEffects } from '../machine-state/pending-effects.js';
 
 const WEB_GROUP = 33;
 
@@ -74,6 +75,7 @@ export class WebRig {
   readonly port = new HereWithoutUsers(new SpawnRunner());
   readonly places: WebPlaces;
   readonly clock = { ...systemClock };
+  readonly effects = new PendingEffects(systemClock);
   readonly stores = new SeenStores();
   part: SitesPart;
   pageCache: PageCachePart;
@@ -234,7 +236,7 @@ export class WebRig {
   private createPart(): SitesPart {
     const { port, places, root, clock, stores } = this;
     const processes = new WithSharedMounts();
-    const supervision = { random: () => 0.5, bootId: 'boot', places, onChange: () => undefined };
+    const supervision = { random: () => 0.5, bootId: 'boot', places, effects: this.effects, onChange: () => undefined };
     return new SitesPart({
       port,
       stores,

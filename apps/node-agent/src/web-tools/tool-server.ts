@@ -101,6 +101,7 @@ export class ToolServer {
       },
       stopTimeoutSeconds: 5,
       killsWorkers: true,
+      isStartAwaited: true,
       probe: {
         ...CHEAP_RESTART,
         excusedBy: 'all',

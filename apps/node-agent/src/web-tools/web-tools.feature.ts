@@ -20,6 +20,7 @@ export function webToolsFeature(context: FeatureContext, { places }: { readonly 
     random,
     bootId,
     onChange: context.onService,
+    effects: context.effects,
   });
   return {
     load: () => part.load(),

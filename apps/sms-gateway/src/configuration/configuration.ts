@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { watch } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
@@ -22,6 +23,8 @@ export interface TlsKeyPair {
 /** The parsed configuration file, with the lookup tables that each message needs. */
 export interface LoadedConfiguration {
   readonly file: SmsGatewayFile;
+  /** The SHA-256 of the file. */
+  readonly digest: string;
   readonly section: SmsSection;
   /** The certificate from the SMS settings, or null if there is no usable one. */
   readonly keyPair: TlsKeyPair | null;
@@ -59,11 +62,16 @@ export class Configuration {
   /** Rejects if the file cannot be loaded the first time. */
   async start(): Promise<void> {
     await this.read();
-    const reload = (): void =>
-      void this.read().then(
-        () => this.complaints.clear(),
-        (error: unknown) => this.complaints.warn(`Cannot reload ${this.path}: ${messageOf(error)}`),
-      );
+    // One read at a time, because a slow one would otherwise bring back the former file.
+    let reading = Promise.resolve();
+    const reload = (): void => {
+      reading = reading
+        .then(() => this.read())
+        .then(
+          () => this.complaints.clear(),
+          (error: unknown) => this.complaints.warn(`Cannot reload ${this.path}: ${messageOf(error)}`),
+        );
+    };
     this.timer = setInterval(reload, POLL_MS);
     try {
       const watcher = watch(dirname(this.path), { persistent: false }, () => {
@@ -104,6 +112,7 @@ export class Configuration {
     this.text = text;
     this.loaded = {
       file,
+      digest: createHash('sha256').update(text).digest('hex'),
       section,
       router: new SmsRouter(section),
       blocked: new BlockedNumbers(section.blockLists),

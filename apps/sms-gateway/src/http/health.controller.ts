@@ -1,20 +1,26 @@
-import { Controller, Get, Inject } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { Controller, Get, Inject, Res } from '@nestjs/common';
+import type { FastifyReply } from 'fastify';
+import { SMS_CONFIGURATION_HEADER } from '#libs/contracts';
 import { tryAgain } from '../intake/intake.js';
 
 export const HEALTH = Symbol('Health');
-/** Returns why the gateway refuses messages now, or null if it accepts them. */
-export type Health = () => string | null;
+export type Health = () => {
+  /** Why the gateway refuses messages now, or null if it accepts them. */
+  readonly refusal: string | null;
+  /** The digest of the configuration that is in force. Null while a link of that configuration is starting. */
+  readonly configuration: string | null;
+};
 
-/** Answers the directors' health checks. */
+/** Answers the directors' health checks, and the agent's question whether a change is in force. */
 @Controller('health')
 export class HealthController {
   constructor(@Inject(HEALTH) private readonly health: Health) {}
 
   @Get()
-  read(): { state: 'serving' } {
-    const refusal: DomainError | null = this.health() === null ? null : tryAgain(this.health() ?? '');
-    if (refusal !== null) throw refusal;
+  read(@Res({ passthrough: true }) reply: FastifyReply): { state: 'serving' } {
+    const { refusal, configuration } = this.health();
+    if (configuration !== null) void reply.header(SMS_CONFIGURATION_HEADER, configuration);
+    if (refusal !== null) throw tryAgain(refusal);
     return { state: 'serving' };
   }
 }

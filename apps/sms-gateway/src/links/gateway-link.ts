@@ -12,6 +12,8 @@ import type { OutgoingMessage, Outlet, SendOutcome, Transport } from './transpor
 /** The fraction of the window that is reserved for urgent messages. A window of one has no reserve. */
 const URGENT_PART = 0.1;
 const ANSWERS = 100;
+/** A link that has not come up in this time no longer holds up the confirmation of other changes. */
+const START_MS = 30_000;
 
 /** A link to a provider, as this gateway sees and uses it. */
 export class GatewayLink implements LinkState {
@@ -20,7 +22,11 @@ export class GatewayLink implements LinkState {
   queued = 0;
   sentToday = 0;
   /** The state reported by another gateway that holds the link. Null if no other gateway holds it. */
-  elsewhere: { readonly trouble: string | null; readonly outstanding: number } | null = null;
+  elsewhere: {
+    readonly trouble: string | null;
+    readonly outstanding: number;
+    readonly isConnecting?: boolean | undefined;
+  } | null = null;
   /** The epoch of the link's lease at the arbiter, if the cluster has an arbiter. */
   epoch: number | undefined;
   /** Why this gateway may not bind, although the journal has granted it the link. */
@@ -38,6 +44,7 @@ export class GatewayLink implements LinkState {
   private readonly answers: boolean[] = [];
   private sent = 0;
   private sentBefore = 0;
+  private readonly createdMs = performance.now();
   private countedMs = performance.now();
   private lastReported: Pick<ObservedSmsLink, 'state' | 'detail' | 'since'> | null = null;
 
@@ -62,6 +69,13 @@ export class GatewayLink implements LinkState {
   /** True if this gateway holds the SMPP link but has no bind at the provider. */
   get isUnbound(): boolean {
     return this.config.transport.kind === 'smpp' && this.transport?.binds === 0;
+  }
+
+  /** True for a new link that neither works nor has failed yet. Messages pass it over, and take the next route. */
+  get isStarting(): boolean {
+    if (this.trouble === null || performance.now() - this.createdMs > START_MS) return false;
+    const holder = this.transport ?? this.elsewhere;
+    return holder === null ? this.withheld === null || isLeasePending(this.withheld) : holder.isConnecting === true;
   }
 
   get inFlight(): number {

@@ -5,6 +5,9 @@ import { smsSection } from './sms-configuration.js';
 /** The default ports of a gateway. */
 export const SMS_PORTS = { http: 9180, https: 9443, smpp: 2775, smppTls: 3550 } as const;
 
+/** In this header of `/health`, a gateway gives the SHA-256 of its configuration file, once that is in force. */
+export const SMS_CONFIGURATION_HEADER = 'x-configuration';
+
 /**
  * The system_id of a health check, which binds without a password and cannot send. Account names never contain a space.
  */

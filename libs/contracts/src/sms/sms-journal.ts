@@ -177,7 +177,14 @@ export const journalAnswers = {
     /** The links that this gateway holds but should release to a preferred node. */
     yields: z.array(id),
     /** The state of each link, as reported by its holder. */
-    links: z.array(z.object({ linkId: id, trouble: line(300).nullable(), outstanding: z.int() })),
+    links: z.array(
+      z.object({
+        linkId: id,
+        trouble: line(300).nullable(),
+        outstanding: z.int(),
+        isConnecting: z.boolean().optional(),
+      }),
+    ),
     /** Binds of accounts at other gateways. */
     binds: counted,
     /** Messages per second that accounts try to send at other gateways. */

@@ -14,6 +14,16 @@ export async function waitForSignalHandler(pid: number, signal: NodeJS.Signals):
   while ((await lacksHandler(pid, signal)) && performance.now() < endMs) await sleep(POLL_MS);
 }
 
+/**
+ * Whether a process has received a signal and is idle again, or has ended. nginx sleeps in the middle of a reload too,
+ * but blocks the signal until it is done.
+ */
+export async function hasHandledSignal(pid: number, signal: NodeJS.Signals): Promise<boolean> {
+  const status = await readFile(`/proc/${pid}/status`, 'utf8').catch(() => null);
+  if (status === null || /^State:\s+[ZX]/m.test(status)) return true;
+  return /^State:\s+S/m.test(status) && !isInMask(status, 'ShdPnd', signal) && !isInMask(status, 'SigBlk', signal);
+}
+
 /** A blocked signal counts as handled, because programs that use signalfd(2), such as keepalived, only block it. */
 async function lacksHandler(pid: number, signal: NodeJS.Signals): Promise<boolean> {
   const status = await readFile(`/proc/${pid}/status`, 'utf8').catch(() => null);
@@ -23,7 +33,7 @@ async function lacksHandler(pid: number, signal: NodeJS.Signals): Promise<boolea
   return !isInMask(status, 'SigCgt', signal) && !isBlockedForGood;
 }
 
-function isInMask(status: string, name: 'SigBlk' | 'SigCgt', signal: NodeJS.Signals): boolean {
+function isInMask(status: string, name: 'SigBlk' | 'SigCgt' | 'ShdPnd', signal: NodeJS.Signals): boolean {
   const [, mask = '0'] = new RegExp(`^${name}:\\s+([\\da-f]+)$`, 'm').exec(status) ?? [];
   return ((BigInt(`0x${mask}`) >> BigInt(constants.signals[signal] - 1)) & 1n) === 1n;
 }

@@ -10,6 +10,7 @@ import { CommandOutbox } from './command-outbox.js';
 import { CommandRepository } from './command.repository.js';
 import { withEncryptedResult } from './secret-results.js';
 import { SupersededCommands } from './superseded-commands.js';
+import { describePendingWork } from './pending-work.js';
 
 /** Commands whose result becomes the result of their operation. */
 const ASKED: readonly CommandType[] = [
@@ -207,14 +208,15 @@ export class CommandAnswers {
       return;
     }
     if (await this.commands.isAwaited(tx, operationId)) return;
-    await this.operations.succeed(operationId, resultOf(commands), tx);
+    await this.operations.succeed(operationId, resultOf(commands), tx, describePendingWork(commands));
   }
 
   /** Finishes an operation without waiting for the remaining nodes. `warning` names them. */
   async endEarly(tx: EntityManager, operationId: string, warning: string): Promise<void> {
     const commands = await this.commands.ofOperation(tx, operationId);
     const failure = findFailure(commands);
-    if (failure === null) await this.operations.succeed(operationId, resultOf(commands), tx, warning);
+    const pending = `${warning} ${describePendingWork(commands) ?? ''}`.trim();
+    if (failure === null) await this.operations.succeed(operationId, resultOf(commands), tx, pending);
     else await this.operations.fail(operationId, failure, tx);
   }
 }

@@ -109,7 +109,14 @@ export class GatewaySessions {
         ? []
         : (session.status?.links ?? []).flatMap(({ id, state, detail, queued, inFlight }) =>
             holderOf(id) === session.machineId || (holderOf(id) === null && state === 'connected')
-              ? [{ linkId: id, trouble: state === 'connected' ? null : detail, outstanding: queued + inFlight }]
+              ? [
+                  {
+                    linkId: id,
+                    trouble: state === 'connected' ? null : detail,
+                    outstanding: queued + inFlight,
+                    ...((state === 'connecting' || state === 'standby') && { isConnecting: true }),
+                  },
+                ]
               : [],
           ),
     );

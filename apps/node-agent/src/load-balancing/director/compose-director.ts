@@ -41,6 +41,7 @@ import { PoolController } from './table/pool-controller.js';
 import { ServiceQuarantine } from './table/quarantine.js';
 import { SettingsPart } from './settings/settings.part.js';
 import { WatchesPart } from './watches.part.js';
+import type { EffectSink } from '../../machine-state/pending-effects.js';
 
 const SETTINGS_CHECK_MS = 3500;
 
@@ -52,6 +53,7 @@ export interface DirectorContext {
   readonly documents: DocumentStore;
   readonly member: () => Membership | null;
   readonly clock: Clock;
+  readonly effects?: EffectSink;
   readonly log: Log;
   readonly random: () => number;
   readonly probe: (check: HealthCheckSpec, target: ProbeTarget) => Promise<ProbeResult>;
@@ -85,6 +87,7 @@ export function composeDirector(context: DirectorContext): Director {
   const ownAddress = (target: string): string | null =>
     probingAddress(target, context.ownAddresses(), context.device(), documents.current());
   const health = new HealthWatch({
+    effects: context.effects,
     engine: (onChange) =>
       new CheckEngine({
         probe: context.probe,

@@ -136,6 +136,7 @@ export class ShellServer {
       }),
       stopTimeoutSeconds: STOP_SECONDS,
       ports: [port],
+      isStartAwaited: true,
       logs: [errorLog, loginLog],
       probe: { ...CHEAP_RESTART, excusedBy: 'main', ask: askSocket({ host: '127.0.0.1', port }) },
       // The next reconciliation starts the server again.

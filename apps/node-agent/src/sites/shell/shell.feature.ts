@@ -38,6 +38,7 @@ export function shellFeature(
     random,
     bootId: context.bootId,
     onChange: context.onService,
+    effects: context.effects,
   });
   const runs = new SiteRuns({
     ...sites,

@@ -156,6 +156,7 @@ export class UploadServer {
       }),
       stopTimeoutSeconds: STOP_SECONDS,
       ports: [port],
+      isStartAwaited: true,
       logs: [this.places.errorLog, this.places.transferLog],
       probe: { ...CHEAP_RESTART, excusedBy: 'main', ask: askSocket({ host: '127.0.0.1', port }) },
       restartAfterUpdate: (server) => this.stopIfIdle(server),

@@ -23,6 +23,7 @@ export function uploadsFeature(context: FeatureContext, shell: { observe(): read
     random,
     bootId: context.bootId,
     onChange: context.onService,
+    effects: context.effects,
   });
   return {
     load: () => part.load(),

@@ -9,6 +9,7 @@ import {
 import { entranceOf, virtualAddressesOf } from '#libs/domain';
 import { combineChecks, type ServerHealth } from '#libs/pool';
 import { pathName, probedServers, takesPath, type ProbedServer } from './path-probes.js';
+import type { EffectSink } from '../../../machine-state/pending-effects.js';
 
 /** A change in the combined result of a server's checks. */
 export interface HealthChange {
@@ -24,6 +25,7 @@ export interface HealthWatchOptions {
   readonly markOf: (serviceId: string, serverId: string) => number | null;
   /** Returns a non-virtual address of this node on the segment, or null if it has none in the target's family. */
   readonly ownAddress: (target: string) => string | null;
+  readonly effects?: EffectSink | undefined;
   readonly onChange: (change: HealthChange) => void;
   /** Called when a server stays down, but fails in another way, which panic mode may treat differently. */
   readonly onFailureChange: (service: DirectorVirtualService) => void;
@@ -84,6 +86,7 @@ export class HealthWatch {
       }
     }
     this.engine.sync(tasks);
+    this.expectFirstResults([...this.watched.keys()].filter((id) => !former.has(id)));
   }
 
   /** Returns the health of a server, or null if it is not checked. */
@@ -122,6 +125,18 @@ export class HealthWatch {
     const sourceAddress = check.sourceAddress ?? ownAddress(virtualAddress);
     if (port === 0 || mark === null || sourceAddress === null) return null;
     return { address: virtualAddress, port, mark, sourceAddress, virtualAddress, machineAddress: server.address };
+  }
+
+  /** A new server gets no connections before its first check. */
+  private expectFirstResults(ids: readonly string[]): void {
+    if (ids.length === 0) return;
+    const isChecked = (id: string): boolean => {
+      const watched = this.watched.get(id);
+      return watched?.state !== 'unknown' || this.healthOf(watched).state !== 'unknown';
+    };
+    this.options.effects?.expect('A new real server has no result of its health check yet.', () =>
+      ids.every(isChecked),
+    );
   }
 
   private tasksOf(service: DirectorVirtualService, server: ProbedServer): CheckTask[] {

@@ -1,0 +1,52 @@
+import type { Clock } from '../shared/clock.js';
+
+/** A waiting command occupies one of the four slots of the node's queue, so it must not wait long. */
+const LIMIT_MS = 20_000;
+const POLL_MS = { first: 10, longest: 200 };
+
+/** Lets a part say that a program has been given a change, but that its clients may not get the result yet. */
+export interface EffectSink {
+  /** `delay` is the sentence that the admin gets if the effect does not come in time. A rejection counts as false. */
+  expect(delay: string, isInForce: (timeout: AbortSignal) => boolean | Promise<boolean>): void;
+}
+
+/**
+ * Watches changes until they are in force. It does so in the background, so that only the answer to the manager waits
+ * for a slow program, and the node's other parts do not.
+ */
+export class PendingEffects implements EffectSink {
+  private readonly watches = new Set<Promise<string | null>>();
+
+  constructor(private readonly clock: Clock) {}
+
+  expect(delay: string, isInForce: Parameters<EffectSink['expect']>[1]): void {
+    const watch = this.poll(isInForce).then((hasCome) => {
+      this.watches.delete(watch);
+      return hasCome ? null : delay;
+    });
+    this.watches.add(watch);
+  }
+
+  /**
+   * Waits for all effects that are expected now, and describes those that did not come. That includes the effects of
+   * earlier documents, because the answer to a document also ends the operations of those that it has superseded.
+   */
+  async waitForAll(): Promise<string[]> {
+    return [...new Set(await Promise.all(this.watches))].filter((delay) => delay !== null);
+  }
+
+  private async poll(isInForce: Parameters<EffectSink['expect']>[1]): Promise<boolean> {
+    const timeout = new AbortController();
+    const { signal } = timeout;
+    const check = async (): Promise<boolean> => isInForce(signal);
+    void this.clock.sleep(LIMIT_MS, signal).then(() => timeout.abort());
+    for (let pauseMs = POLL_MS.first; !signal.aborted; pauseMs = Math.min(1.5 * pauseMs, POLL_MS.longest)) {
+      if (await check().catch(() => false)) {
+        timeout.abort();
+        return true;
+      }
+      await this.clock.sleep(pauseMs, signal);
+    }
+    return false;
+  }
+}
