@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util';
 import { processEnvironment, readAgentConfig } from '#libs/config';
 import { messageOf } from '#libs/errors';
-import { createLinuxHost, isUnitRestarting } from '#libs/host';
+import { createLinuxHost, isUnitRestarting, startServiceWatchdog } from '#libs/host';
 import { findingText } from '#libs/installation';
 import { trimMemoryRegularly } from '#libs/memory';
 import { keptAt } from '#libs/storage';
@@ -24,6 +24,8 @@ import { composeAgent } from './compose.js';
 import { systemClock } from './shared/clock.js';
 import { Log } from './shared/log.js';
 import { AGENT_VERSION } from './version.js';
+
+const HUNG_AFTER_SECONDS = 120;
 
 const USAGE = `directorate-agent ${AGENT_VERSION}: the node agent of a Directorate cluster
 
@@ -157,6 +159,11 @@ async function main(args: readonly string[]): Promise<number> {
   // An error in one part must not stop the others, so it is logged and the loops continue.
   process.on('unhandledRejection', (reason) => log.error('unhandled rejection', { error: messageOf(reason) }));
   process.on('uncaughtException', (error) => log.error('uncaught exception', { error: error.stack ?? error.message }));
+  try {
+    startServiceWatchdog(HUNG_AFTER_SECONDS);
+  } catch (error) {
+    log.warn('systemd will not restart this agent if it hangs', { error: messageOf(error) });
+  }
   const agent = await composeAgent({ config, host, clock: systemClock, log, random: Math.random });
   const stopped = new Promise<NodeJS.Signals>((resolve) => {
     process.once('SIGTERM', resolve);
