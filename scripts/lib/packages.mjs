@@ -281,7 +281,11 @@ export const INSTALL = [
 export const WHOLE_CLUSTER = [
   ...INSTALL,
   PEBBLE,
-  ...['gcc', 'make', 'flex', 'bison', 'bc'].map((name) => ({ package: name, anyOf: [`/usr/bin/${name}`] })),
+  ...['gcc', 'make', 'flex', 'bison', 'bc', 'curl', 'restic'].map((name) => ({
+    package: name,
+    anyOf: [`/usr/bin/${name}`],
+  })),
+  { package: 'openssh-server', anyOf: ['/usr/sbin/sshd'] },
   { package: 'libc6-dev', anyOf: ['/usr/include/stdio.h'] },
   { package: 'xz-utils', anyOf: ['/usr/bin/xz'] },
   { package: 'kmod', anyOf: ['/usr/sbin/depmod', '/sbin/depmod'] },

@@ -98,7 +98,12 @@ function listTrialsAndStages(): Unit[] {
   const finished = readProgress()?.finished ?? [];
   const nextStageId = finished.length === 0 ? undefined : `two-servers:${STAGES[finished.length]?.name ?? ''}`;
   const trials = TRIALS.map(({ name }) =>
-    describeUnit('whole-cluster', name, entry, { directory: 'test/whole-cluster/trials', yieldsTo: nextStageId }),
+    describeUnit('whole-cluster', name, entry, {
+      directory: 'test/whole-cluster/trials',
+      // The other trials are meant for a new installation.
+      group: name === 'release-upgrade' ? 'whole-cluster-upgraded' : 'whole-cluster',
+      yieldsTo: nextStageId,
+    }),
   );
   const stages = STAGES.map(({ name }) =>
     describeUnit('two-servers', name, entry, {

@@ -12,6 +12,9 @@ import { runRoutedProvider } from './routed/routed-provider.js';
 import { ROUTED_PROVIDER } from './routed/scenario.js';
 import { selectTrials } from './trials/catalogue.js';
 import { Experiment } from './trials/experiment.js';
+import { releaseUpgrade } from './trials/release-upgrade.js';
+import { FORMER_RELEASE } from './cluster/layout.js';
+import { fetchRelease } from '../../lab/src/install/released-packages.js';
 
 const [groundsJson = '', ...args] = process.argv.slice(2);
 const grounds = JSON.parse(groundsJson) as Grounds;
@@ -20,11 +23,16 @@ const segmentTier = options.followsGuides ? 'two-servers' : 'whole-cluster';
 const runner = new UnitRunner(options.isRouted ? 'rented-pair' : segmentTier);
 
 async function runTrials(): Promise<void> {
-  const cluster = options.isResumed ? await WholeCluster.resume(grounds) : await installCluster(grounds, say);
+  const trials = selectTrials(options);
+  const former = trials.includes(releaseUpgrade) ? await fetchRelease(FORMER_RELEASE, say) : undefined;
+  const cluster = options.isResumed
+    ? await WholeCluster.resume(grounds)
+    : await installCluster(grounds, say, former?.packages);
+  if (former !== undefined) cluster.cliProgram = former.cliProgram;
   await setUpCluster(cluster, say);
   const experiment = new Experiment(cluster, await Clients.start(cluster), say);
   await experiment.untilRecovered();
-  for (const trial of selectTrials(options)) {
+  for (const trial of trials) {
     if (await runner.run(trial, () => trial.run(experiment, options))) continue;
     await cluster.saveJournals();
     say(`The logs are in ${cluster.directory}.`);

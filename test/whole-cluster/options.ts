@@ -8,7 +8,7 @@ export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
        npm run whole-cluster -- --guides [STAGE…] [OPTIONS]
        npm run whole-cluster -- routed-provider [OPTIONS]
        npm run whole-cluster -- list
-       npm run chaos -- [--minutes N] [--faults N] [--seed S] [--from N] [--only KIND,…] [OPTIONS]
+       npm run chaos -- [--minutes N] [--faults N] [--seed S] [--from N] [--only KIND,…] [--keep-going] [OPTIONS]
 
   --guides         follow the guides for two servers, instead of running trials
   --debian 12|13   the release to install; 12 by default
@@ -40,6 +40,8 @@ export interface ChaosOptions {
   readonly from: number;
   /** The kinds of fault to choose from. An empty list means all. */
   readonly kinds: readonly string[];
+  /** If true, a violation fails the run only at its end, as long as the cluster recovers. */
+  readonly keepsGoing: boolean;
 }
 
 const DEFAULT_MINUTES = 30;
@@ -62,6 +64,7 @@ export function readOptions(args: readonly string[]): Options {
       seed: text,
       from: text,
       only: text,
+      'keep-going': flag,
     },
   });
   if (values.guides && values.resume)
@@ -84,6 +87,7 @@ export function readOptions(args: readonly string[]): Options {
       seed: readWholeNumber('seed', values.seed) ?? randomInt(1_000_000),
       from: readWholeNumber('from', values.from) ?? 1,
       kinds: values.only?.split(',') ?? [],
+      keepsGoing: values['keep-going'],
     },
   };
 }

@@ -11,15 +11,17 @@ import { prepare } from '../../lab/src/install/grounds.js';
 import { makeSwitch, SWITCH, visitor } from '../../lab/src/install/machine.js';
 import { INSTALL_STATE } from '../../lab/src/install/wishes.js';
 import { findOrInstallWeed } from '../shared/s3-server.js';
-import { VISITOR_NETWORK } from './cluster/layout.js';
+import { FORMER_RELEASE, VISITOR_NETWORK } from './cluster/layout.js';
 import { fetchWordpress } from './guide/wordpress.js';
 import { readOptions } from './options.js';
+import { fetchRelease } from '../../lab/src/install/released-packages.js';
 
 const args = process.argv.slice(2);
 const grounds = await prepare(readOptions(args), console.log);
 await fetchUserModeLinux(new Runner(new LocalPrograms()), join(INSTALL_STATE, '..'));
 await fetchWordpress();
 if (readOptions(args).trials.includes('disaster-recovery')) await findOrInstallWeed();
+if (readOptions(args).trials.includes('release-upgrade')) await fetchRelease(FORMER_RELEASE, console.log);
 await makeSwitch();
 await mustRun(visitor, ['ip', 'route', 'add', 'local', VISITOR_NETWORK, 'dev', 'lo']);
 

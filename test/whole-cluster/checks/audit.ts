@@ -1,19 +1,16 @@
 import type { Schemas } from '#libs/api-client';
 import { listSubjects } from '../../shared/clients/mail-traffic.js';
-import { eventually, sleep } from '../../../lab/src/checks/expect.js';
-import type { ClientKind } from '../clients/attempt.js';
+import { sleep } from '../../../lab/src/checks/expect.js';
+import { CLIENT_KINDS, type ClientKind } from '../clients/attempt.js';
 import type { Clients } from '../clients/clients.js';
 import { readStored } from '../clients/visitor.js';
-import { outside, RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
+import { outside, RECOVERY_MS, until, type WholeCluster } from '../cluster/cluster.js';
 import { MAILBOX } from '../cluster/layout.js';
 import { compareStored } from './observations.js';
 
 /** How long an accepted SMS may wait for the provider once the cluster has recovered. */
 const SMS_DELAY_MS = 120_000;
 const POLL_MS = 3000;
-
-const readAgain = async <T>(what: string, read: () => Promise<T>): Promise<T> =>
-  (await eventually(`reading ${what}`, RECOVERY_MS, read, POLL_MS)).value;
 
 const describe = (what: string, keys: readonly string[]): string[] =>
   keys.length === 0 ? [] : [`${what} (${keys.length}): ${keys.slice(0, 5).join(', ')}`];
@@ -31,18 +28,18 @@ export class Audit {
   ) {}
 
   /** Returns a sentence for each kind of data that is lost or doubled. */
-  async findViolations(): Promise<string[]> {
-    const succeeded = this.clients.attempts.filter(({ failure }) => failure === null);
-    const keysOf = (kind: ClientKind): string[] => succeeded.filter((one) => one.kind === kind).map(({ key }) => key);
-    const site = await readAgain('the site', readStored);
+  async findViolations({ waitsForQueues = true } = {}): Promise<string[]> {
+    const acknowledged = new Map(CLIENT_KINDS.map((kind) => [kind, this.clients.listAcknowledged(kind)]));
+    const keysOf = (kind: ClientKind): string[] => acknowledged.get(kind) ?? [];
+    const site = await until('the site', readStored);
     const results = {
       'lines in a file': compareStored(keysOf('file'), site.file),
       'database rows': compareStored(keysOf('row'), site.row),
       'cron runs': compareStored([], site.cronRuns),
-      uploads: compareStored(keysOf('upload'), await readAgain('the uploads', () => this.clients.listUploads())),
-      changes: compareStored(keysOf('change'), await readAgain('the policies', () => this.listPolicies())),
-      SMS: await this.compareMessages(keysOf('sms')),
-      mails: await this.compareMails(keysOf('mail')),
+      uploads: compareStored(keysOf('upload'), await until('the uploads', () => this.clients.listUploads())),
+      changes: compareStored(keysOf('change'), await until('the policies', () => this.listPolicies())),
+      SMS: await this.compareMessages(keysOf('sms'), waitsForQueues ? SMS_DELAY_MS : 0),
+      mails: await this.compareMails(keysOf('mail'), waitsForQueues ? RECOVERY_MS : 0),
     };
     return Object.entries(results).flatMap(([what, { lost, doubled }]) => [
       ...describe(`Lost ${what}`, lost),
@@ -63,10 +60,10 @@ export class Audit {
   }
 
   /** Waits for the mails that are still in the queue. */
-  private async compareMails(subjects: readonly string[]): Promise<ReturnType<typeof compareStored>> {
-    const deadlineMs = Date.now() + RECOVERY_MS;
+  private async compareMails(subjects: readonly string[], waitMs: number): Promise<ReturnType<typeof compareStored>> {
+    const deadlineMs = Date.now() + waitMs;
     for (;;) {
-      const inbox = await readAgain('the mailbox', () => listSubjects(outside, MAILBOX));
+      const inbox = await until('the mailbox', () => listSubjects(outside, MAILBOX));
       const { lost, doubled } = compareStored(subjects, inbox);
       for (const subject of doubled) this.doubledMails.add(subject);
       if (lost.length === 0 || Date.now() > deadlineMs) return { lost, doubled: [] };
@@ -74,8 +71,8 @@ export class Audit {
     }
   }
 
-  private async compareMessages(texts: readonly string[]): Promise<ReturnType<typeof compareStored>> {
-    const deadlineMs = Date.now() + SMS_DELAY_MS;
+  private async compareMessages(texts: readonly string[], waitMs: number): Promise<ReturnType<typeof compareStored>> {
+    const deadlineMs = Date.now() + waitMs;
     for (;;) {
       const { lost, doubled } = compareStored(texts, this.clients.deliveredTexts);
       const secret = { lost: await this.dropThoseInDoubt(lost), doubled: await this.dropThoseInDoubt(doubled) };

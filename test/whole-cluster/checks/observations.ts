@@ -1,21 +1,10 @@
 /** Judges what the clients have recorded. */
-import {
-  type ArpReply,
-  type Attempt,
-  CLIENT_KINDS,
-  type ClientKind,
-  type HealthSample,
-  type Period,
-} from '../clients/attempt.js';
+import type { ArpReply, Attempt, ClientKind, Period } from '../clients/attempt.js';
 
-/** How long `health` may lag behind: a report expires after ten seconds, and a check needs three failures. */
-const HEALTH_LAG_MS = 20_000;
-/** How long the clients must go on contradicting a response of `health` after it. */
-export const HEALTH_LEAD_MS = 3000;
 /** A writer role never moves to another node and back this quickly. */
 const ALTERNATION_MS = 2500;
 
-const overlaps = (attempt: Attempt, { fromMs, toMs }: Period): boolean =>
+export const overlaps = (attempt: Attempt, { fromMs, toMs }: Period): boolean =>
   attempt.toMs >= fromMs && attempt.fromMs <= toMs;
 
 /** Returns the longest time within the period in which no attempt of this kind succeeded. */
@@ -53,37 +42,6 @@ export function findTwoWriters(replies: readonly ArpReply[]): string[] {
       violations.set(address, `${mac} and ${last.mac} both had ${address} at ${new Date(atMs).toISOString()}.`);
     }
     seen.set(address, { last: reply, former: isOtherNode ? last : former });
-  }
-  return [...violations.values()];
-}
-
-/**
- * Reports the first response of `health` that said `up` in the middle of an outage, and the first that said `down` while
- * every client was served. An outage counts from `eventAtMs` at the earliest, unless an earlier request was affected.
- */
-export function findWrongHealth(
-  samples: readonly HealthSample[],
-  attempts: readonly Attempt[],
-  eventAtMs = -Infinity,
-): string[] {
-  const violations = new Map<string, string>();
-  for (const { atMs, state, reason } of samples) {
-    if (violations.has(state)) continue;
-    const period = { fromMs: atMs - HEALTH_LAG_MS, toMs: atMs + HEALTH_LEAD_MS };
-    const near = attempts.filter((attempt) => overlaps(attempt, period));
-    const evidence = near.filter(({ fromMs }) => period.fromMs >= eventAtMs || fromMs < eventAtMs);
-    const unserved = CLIENT_KINDS.filter(
-      (kind) =>
-        evidence.some((one) => one.kind === kind) && measureGapMs(near, kind, period) === period.toMs - period.fromMs,
-    );
-    const said = `health said ${state} at ${new Date(atMs).toISOString()}`;
-    const hadClientsStarted = attempts.some(({ fromMs }) => fromMs <= period.fromMs);
-    if (state === 'up' && hadClientsStarted && unserved.length > 0) {
-      violations.set(state, `${said}, but these clients were not served: ${unserved.join(', ')}.`);
-    }
-    const isAllServed =
-      near.length > 0 && near.every((one) => one.failure === null && one.toMs - one.fromMs < HEALTH_LEAD_MS);
-    if (state === 'down' && isAllServed) violations.set(state, `${said}, but every client was served: ${reason}`);
   }
   return [...violations.values()];
 }

@@ -32,6 +32,8 @@ export interface HealthSample {
   readonly atMs: number;
   readonly state: string;
   readonly reason: string;
+  /** The names of the parts that were not `up`. */
+  readonly troubledParts: readonly string[];
 }
 
 /** An ARP reply for the address of a writer role. */

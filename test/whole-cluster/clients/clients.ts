@@ -43,6 +43,7 @@ export class Clients {
   private readonly keyPrefix = `k${Date.now().toString(36)}`;
   /** The functions that end the current pause of each client. */
   private readonly wakers = new Map<ClientKind, () => void>();
+  private readonly unanswered = new Set<Pick<Attempt, 'kind' | 'key' | 'fromMs'>>();
   private isStopped = false;
   /** While this is true, no client begins an attempt. */
   isPaused = false;
@@ -77,6 +78,20 @@ export class Clients {
   /** No client begins another attempt. The SMS provider keeps running. */
   stop(): void {
     this.isStopped = true;
+  }
+
+  listAcknowledged(kind: ClientKind): string[] {
+    return this.attempts.filter((one) => one.kind === kind && one.failure === null).map(({ key }) => key);
+  }
+
+  /** Returns the attempts that are still waiting, as if they failed now. */
+  listUnanswered(): Attempt[] {
+    return [...this.unanswered].map((begun) => ({ ...begun, toMs: Date.now(), failure: 'no answer yet' }));
+  }
+
+  /** Call this after data was removed on purpose, so that later checks do not miss it. */
+  forgetHistory(): void {
+    for (const records of [this.attempts, this.arpReplies, this.deliveredTexts]) records.length = 0;
   }
 
   /** Returns the names of the uploaded files that are complete. */
@@ -124,7 +139,10 @@ export class Clients {
     let pending = 0;
     const attempt = async (key: string): Promise<void> => {
       const fromMs = Date.now();
+      const begun = { kind, key, fromMs };
+      this.unanswered.add(begun);
       const failure = await client.send(key).then(() => null, messageOf);
+      this.unanswered.delete(begun);
       const result = { kind, key, fromMs, toMs: Date.now(), failure };
       this.attempts.push(result);
       this.log({ kind, key, ms: result.toMs - fromMs, failure });
@@ -144,18 +162,20 @@ export class Clients {
   }
 
   private async sampleHealth(): Promise<void> {
-    let lastState: string | undefined;
+    let lastClaim: string | undefined;
     while (!this.isStopped) {
       // A manager that does not respond makes no claim that could be wrong.
       const health = await this.cluster.api.get<Schemas['HealthView']>('/health').catch(() => null);
+      const troubledParts = (health?.parts ?? []).filter(({ state }) => state !== 'up').map(({ name }) => name);
       if (health !== null) {
         const { state, reason } = health;
-        this.healthSamples.push({ atMs: Date.now(), state, reason });
-        this.log({ kind: 'health', state, reason });
+        this.healthSamples.push({ atMs: Date.now(), state, reason, troubledParts });
+        this.log({ kind: 'health', state, reason, troubledParts });
       }
       // Put a new claim to the test at once, because some clients would not try again for 15 seconds.
-      if (health?.state !== lastState) this.wake();
-      lastState = health?.state;
+      const claim = [health?.state, ...troubledParts].join();
+      if (claim !== lastClaim) this.wake();
+      lastClaim = claim;
       await sleep(HEALTH_EVERY_MS);
     }
   }

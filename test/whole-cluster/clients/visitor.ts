@@ -45,6 +45,8 @@ export async function visit(path: string, localAddress = currentVisitor()): Prom
   return text;
 }
 
+export const visitAnonymously = (path: string, visitor: string): Promise<Response> => request(path, visitor);
+
 /** Loads a page that may be cached and then its style sheet, as one anonymous visitor. */
 export async function expectCachedPage(): Promise<void> {
   const visitor = currentVisitor();

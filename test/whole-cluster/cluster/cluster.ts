@@ -17,10 +17,16 @@ export const TOKEN_FILE = join(CLUSTER_DIRECTORY, 'token');
 export const CA_FILE = join(CLUSTER_DIRECTORY, 'ca.pem');
 /** How long the cluster may take to recover. It is long enough for a slow host, so a cluster that misses it needs a person. */
 export const RECOVERY_MS = 600_000;
+export const CLI_PROGRAM = join(PROJECT, 'dist/bundle/cli.mjs');
 const API_TIMEOUT_MS = 45_000;
 
 /** Runs programs on the switch, outside the cluster. */
 export const outside = new Runner(new LocalPrograms());
+
+/** Tries again until the attempt does not throw. */
+export async function until<T>(what: string, attempt: () => Promise<T>): Promise<T> {
+  return (await eventually(what, RECOVERY_MS, async () => ({ result: await attempt() }), 3000)).value.result;
+}
 
 export const baseOf = ({ base }: Grounds): Base => ({ ...base, work: CLUSTER_DIRECTORY });
 
@@ -29,6 +35,8 @@ export class WholeCluster {
   readonly api: ClusterApi;
   /** The quorum IP. It is the first server's own address until the managers are paired. */
   managerAddress: string = ROLE_ADDRESSES.manager;
+  /** The admin of a cluster with an earlier release has the command line of that release. */
+  cliProgram = CLI_PROGRAM;
   private readonly token = readFileSync(TOKEN_FILE, 'utf8');
 
   constructor(
@@ -64,7 +72,7 @@ export class WholeCluster {
   cli(words: string | readonly string[], stdin = ''): Promise<string> {
     const env = { DIRECTORATE_URL: this.url, DIRECTORATE_TOKEN: this.token, DIRECTORATE_CA_FILE: CA_FILE };
     const args = typeof words === 'string' ? words.split(' ') : words;
-    return mustRun(outside, [process.execPath, join(PROJECT, 'dist/bundle/cli.mjs'), ...args], {
+    return mustRun(outside, [process.execPath, this.cliProgram, ...args], {
       env,
       stdin,
       timeoutMs: 3 * RECOVERY_MS,

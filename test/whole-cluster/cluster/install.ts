@@ -13,7 +13,10 @@ type Host = Pick<Machine, 'name' | 'address'>;
 /** rspamd recommends a Redis server. On Debian 13, apt would choose Valkey, which has not been downloaded. */
 const SERVER_PACKAGES = `keepalived etcd-server nfs-kernel-server nfs-common quota e2fsprogs drbd-utils nginx-light
   mariadb-server mariadb-backup socat ${PHP_PACKAGES.join(' ')} proftpd-core proftpd-mod-crypto knot
-  postfix dovecot-imapd dovecot-pop3d dovecot-lmtpd dovecot-sieve rspamd redis-server msmtp`.replaceAll(/\s+/g, ' ');
+  postfix dovecot-imapd dovecot-pop3d dovecot-lmtpd dovecot-sieve rspamd redis-server msmtp restic`.replaceAll(
+  /\s+/g,
+  ' ',
+);
 
 export async function removeLastRun(): Promise<void> {
   await rm(CLUSTER_DIRECTORY, { recursive: true, force: true });
@@ -21,13 +24,17 @@ export async function removeLastRun(): Promise<void> {
 }
 
 /** Installs the packages on three empty Debian machines. */
-export async function installCluster(grounds: Grounds, say: (line: string) => void): Promise<WholeCluster> {
+export async function installCluster(
+  grounds: Grounds,
+  say: (line: string) => void,
+  packages = grounds.packages,
+): Promise<WholeCluster> {
   await removeLastRun();
   say('Install the packages on two servers and a witness');
   const [witness, first, second] = await Promise.all([
-    installWitness(grounds),
-    installServer(grounds, SERVERS[0]),
-    installServer(grounds, SERVERS[1]),
+    installWitness({ ...grounds, packages }),
+    installServer({ ...grounds, packages }, SERVERS[0]),
+    installServer({ ...grounds, packages }, SERVERS[1]),
   ]);
   await first.run(`directorate-setup --name main --topology one-nic --quorum-ip ${first.address} --yes`);
   await second.run('directorate-setup --standby');

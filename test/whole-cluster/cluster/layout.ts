@@ -39,3 +39,6 @@ export const SMS = { account: 'shop', password: 'secret-8', providerPort: 2775 }
 /** Longer than the defaults, because each server has a single CPU and slow system calls. */
 export const OUTAGE_TOLERANCE_SECONDS = 30;
 export const VRRP_ADVERT_MS = 1000;
+
+/** The release from which the trial `release-upgrade` starts. */
+export const FORMER_RELEASE = '0.3';

@@ -27,6 +27,12 @@ if (!$isWritten) throw new Exception('The line was not written.');`;
 const PAGES = {
   'index.html': PAGE_TEXT,
   'news.php': `<?php header('X-Page-Cache-Seconds: 600') ?>${CACHED_TEXT}`,
+  'edition.php': `<?php ${CONNECT} header('X-Page-Cache-Seconds: 600');
+echo gethostname(), ' ', $db->query("SELECT max(name) FROM entry WHERE name LIKE 'edition-%'")->fetch_column();`,
+  'purge.php': `<?php if (touch(getenv('DIRECTORATE_PURGE_FILE'))) echo 'done';`,
+  'memory.php': `<?php echo ini_get('memory_limit');`,
+  'login.php': `<?php try { new mysqli('localhost', $_GET['user'], $_GET['password'], $_GET['database']); echo 'done'; }
+catch (Exception $error) { echo $error->getMessage(); }`,
   'style.css': STYLE_TEXT,
   'install.php': `<?php ${CONNECT} $db->query('CREATE TABLE IF NOT EXISTS entry (id serial, name text)'); echo 'done';`,
   'who.php': `<?php echo gethostname(), ' ', $_SERVER['REMOTE_ADDR'];`,
@@ -91,4 +97,15 @@ export async function readUploadAccount({ api }: WholeCluster): Promise<Schemas[
   const account = await api.byName<Schemas['UploadAccountView']>('/upload-accounts', UPLOAD_ACCOUNT);
   waitUnless(account !== null, 'The upload account is missing.');
   return account;
+}
+
+export const enablePageCache = (cluster: WholeCluster): Promise<string> =>
+  cluster.cli(`sites update ${SITE.name} --page-cache --wait`);
+
+export async function findNewestBackup({ api }: WholeCluster, siteName: string): Promise<string> {
+  const site = await api.byName<Schemas['SiteView']>('/sites', siteName);
+  const { body } = await api.call('POST', `/sites/${site?.id}/backups/examine`, {});
+  const [newest] = (body as Schemas['SiteBackupsView']).backups;
+  waitUnless(newest !== undefined, `${siteName} has no backup.`);
+  return newest.name;
 }

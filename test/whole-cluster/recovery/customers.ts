@@ -1,13 +1,13 @@
 import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
-import { eventually, waitUnless } from '../../../lab/src/checks/expect.js';
+import { waitUnless } from '../../../lab/src/checks/expect.js';
 import { mustRun } from '../../../lab/src/index.js';
 import { PROJECT } from '../../../lab/src/install/wishes.js';
 import { listSubjects } from '../../shared/clients/mail-traffic.js';
 import { SftpClient } from '../../shared/clients/sftp-client.js';
 import { fetchOnce } from '../clients/http.js';
 import { deliverMail } from '../clients/mail.js';
-import { CLUSTER_DIRECTORY, outside, RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
+import { CLUSTER_DIRECTORY, outside, until, type WholeCluster } from '../cluster/cluster.js';
 import { MAILBOX, SITE, VIRTUAL_IP } from '../cluster/layout.js';
 import { SITE_ROOT_FILE, UPLOAD_KEY_FILE } from '../cluster/site.js';
 
@@ -21,10 +21,6 @@ export const domainOf = (site: string): string => `${site}.example`;
 /** The first site has a certificate from the CA, and the others have brought their own. */
 export const rootFileOf = (site: string): string =>
   site === SITE.name ? SITE_ROOT_FILE : join(CLUSTER_DIRECTORY, `${site}.pem`);
-
-export async function until<T>(what: string, attempt: () => Promise<T>): Promise<T> {
-  return (await eventually(what, RECOVERY_MS, async () => ({ result: await attempt() }), 3000)).value.result;
-}
 
 /** Gives three sites everything that a site can own. */
 export async function addCustomers(cluster: WholeCluster): Promise<void> {

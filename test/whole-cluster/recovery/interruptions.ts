@@ -1,10 +1,10 @@
-import type { Schemas } from '#libs/api-client';
 import { eventually, expect, expectEqual, waitUnlessEqual } from '../../../lab/src/checks/expect.js';
 import type { Machine } from '../../../lab/src/install/machine.js';
-import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
+import { RECOVERY_MS, type WholeCluster, until } from '../cluster/cluster.js';
 import { RECOVERY } from '../cluster/layout.js';
-import { fetchPage, PASSWORD, until } from './customers.js';
+import { fetchPage, PASSWORD } from './customers.js';
 import { listObjects } from './storage.js';
+import { findNewestBackup } from '../cluster/site.js';
 
 const SITE = 'blog';
 const SQL = `mariadb -N -S /var/lib/directorate-db/*/run/mysqld.sock ${SITE} -e`;
@@ -32,7 +32,7 @@ export async function interruptRestore(cluster: WholeCluster, holder: Machine): 
   };
   const saved = await until('the site', () => readSite(holder));
   await cluster.cli(`sites backups create ${SITE} --wait`);
-  const backup = await findNewestBackup(cluster);
+  const backup = await findNewestBackup(cluster, SITE);
   const restore = `sites backups restore ${SITE} ${backup} --only-path private --only-database ${SITE}`;
   const current = await readSite(holder, '&fill');
 
@@ -44,12 +44,4 @@ export async function interruptRestore(cluster: WholeCluster, holder: Machine): 
   await until('the repeated restore', () => cluster.cli(`${restore} --wait`));
   await until('the restored site', async () => waitUnlessEqual(await readSite(survivor), saved, 'the restored site'));
   await cluster.cli(`backups verify ${SITE} --read-all --wait`);
-}
-
-async function findNewestBackup({ api }: WholeCluster): Promise<string> {
-  const site = await api.byName<Schemas['SiteView']>('/sites', SITE);
-  const { body } = await api.call('POST', `/sites/${site?.id}/backups/examine`, {});
-  const [newest] = (body as Schemas['SiteBackupsView']).backups;
-  expect(newest !== undefined, `${SITE} has no backup.`);
-  return newest.name;
 }

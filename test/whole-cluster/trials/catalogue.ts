@@ -17,6 +17,9 @@ import { blackout, powerCuts } from './power.js';
 import { schedulers } from './schedulers.js';
 import { storeGaps } from './store-gaps.js';
 import { wordpressOnNfs } from './wordpress-on-nfs.js';
+import { inForce } from './in-force.js';
+import { releaseUpgrade } from './release-upgrade.js';
+import { sabotage } from './sabotage.js';
 
 const DEFAULT_TRIALS = [
   switchovers,
@@ -37,7 +40,10 @@ export const TRIALS: readonly Trial[] = [
   ...DEFAULT_TRIALS,
   storeGaps,
   wordpressOnNfs,
+  inForce,
+  sabotage,
   chaos,
+  releaseUpgrade,
   debianUpgrade,
   disasterRecovery,
 ];
@@ -45,7 +51,8 @@ export const TRIALS: readonly Trial[] = [
 const LAST_TRIALS = [debianUpgrade, disasterRecovery];
 
 /**
- * Returns the trials that the options name, in that order, except that those which upgrade or erase the cluster come last.
+ * Returns the trials that the options name, in that order, except that the one which starts from an earlier release
+ * comes first, and those which upgrade Debian or erase the cluster come last.
  * Throws for an unknown trial or kind of fault.
  */
 export function selectTrials({ trials, suite, chaos: { kinds } }: Options): readonly Trial[] {
@@ -56,5 +63,6 @@ export function selectTrials({ trials, suite, chaos: { kinds } }: Options): read
   const selected = trials.length === 0 ? DEFAULT_TRIALS : selectByName('trial', TRIALS, trials);
   if (selected.includes(debianUpgrade) && suite !== 'bookworm')
     throw new RangeError('debian-upgrade starts from Debian 12.');
-  return selected.toSorted((one, other) => LAST_TRIALS.indexOf(one) - LAST_TRIALS.indexOf(other));
+  const rankOf = (trial: Trial): number => (trial === releaseUpgrade ? -2 : LAST_TRIALS.indexOf(trial));
+  return selected.toSorted((one, other) => rankOf(one) - rankOf(other));
 }

@@ -1,17 +1,11 @@
 import { eventually, expect, sleep, waitUnless } from '../../../lab/src/checks/expect.js';
 import { Audit } from '../checks/audit.js';
-import {
-  extendToDelivery,
-  findTwoWriters,
-  findWrongHealth,
-  HEALTH_LEAD_MS,
-  listFailures,
-  measureGapMs,
-} from '../checks/observations.js';
+import { extendToDelivery, findTwoWriters, listFailures, measureGapMs } from '../checks/observations.js';
 import { type Attempt, CLIENT_KINDS, type ClientKind } from '../clients/attempt.js';
 import type { Clients } from '../clients/clients.js';
 import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
 import type { Options } from '../options.js';
+import { findWrongHealth, VERDICT_AFTER_MS } from '../checks/health-claims.js';
 
 /** Lets the cluster notice an event, so that its health is not read from before it. */
 export const NOTICE_MS = 12_000;
@@ -24,6 +18,9 @@ export interface Trial {
 
 /** What each kind of client saw from the start of an event until the cluster had recovered. */
 export type Impact = Readonly<Record<ClientKind, { readonly gapMs: number; readonly failures: readonly Attempt[] }>>;
+
+/** The cluster has recovered from an event, but has broken an invariant. */
+export class Violation extends Error {}
 
 /** Causes events on the cluster while the clients use it, and checks the invariants after each. */
 export class Experiment {
@@ -74,23 +71,30 @@ export class Experiment {
     const impact = Object.fromEntries(entries) as Impact;
     this.say(`    longest gaps: ${describeImpact(impact)}`);
     const violations = (await Promise.all([this.audit.findViolations(), this.judgeObservations(fromMs)])).flat();
-    expect(violations.length === 0, `${title}:\n${violations.join('\n')}`);
+    if (violations.length > 0) throw new Violation(`${title}:\n${violations.join('\n')}`);
     return impact;
   }
 
   /** Runs a measurement that the clients would disturb. Without them, nothing can judge `health` for that time. */
-  async withoutClients(measure: () => Promise<void>): Promise<void> {
-    this.clients.isPaused = true;
-    await measure().finally(() => (this.clients.isPaused = false));
+  withoutClients<T>(measure: () => Promise<T>): Promise<T> {
+    const { clients } = this;
+    return this.withoutJudgingHealth(async () => {
+      clients.isPaused = true;
+      await eventually('the last requests', RECOVERY_MS, () => Promise.resolve(clients.listUnanswered().length === 0));
+      return measure().finally(() => (clients.isPaused = false));
+    });
+  }
+
+  /** For work during which `health` is also about objects that the clients do not use. */
+  async withoutJudgingHealth<T>(work: () => Promise<T>): Promise<T> {
+    const result = await work();
     await this.untilServed();
     this.judgedUntilMs = Date.now();
+    return result;
   }
 
   summarize(): string {
-    const { attempts } = this.clients;
-    const counts = CLIENT_KINDS.map(
-      (kind) => `${kind} ${attempts.filter((one) => one.kind === kind && one.failure === null).length}`,
-    );
+    const counts = CLIENT_KINDS.map((kind) => `${kind} ${this.clients.listAcknowledged(kind).length}`);
     const { textsInDoubt, doubledMails } = this.audit;
     const doubts = `SMS reported as in doubt: ${textsInDoubt.size}; mails that arrived twice: ${doubledMails.size}`;
     return `acknowledged so far: ${counts.join(', ')}; ${doubts}`;
@@ -98,10 +102,10 @@ export class Experiment {
 
   private async judgeObservations(eventAtMs: number): Promise<string[]> {
     const [fromMs, toMs] = [this.judgedUntilMs, Date.now()];
-    await sleep(HEALTH_LEAD_MS);
+    await sleep(VERDICT_AFTER_MS);
     this.judgedUntilMs = toMs;
     const { healthSamples, deliveredAtMs, arpReplies } = this.clients;
-    const attempts = extendToDelivery(this.clients.attempts, deliveredAtMs);
+    const attempts = extendToDelivery([...this.clients.attempts, ...this.clients.listUnanswered()], deliveredAtMs);
     const samples = healthSamples.filter(({ atMs }) => atMs >= fromMs && atMs < toMs);
     expect(
       arpReplies.some(({ atMs }) => atMs >= fromMs),

@@ -1,0 +1,172 @@
+import { SFTP_PORT, SHELL_PORT } from '#libs/contracts';
+import type { KindType } from '#libs/kinds';
+import { SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
+import { SITE, SMS } from '../cluster/layout.js';
+import { UPLOAD_KEY_FILE } from '../cluster/site.js';
+import {
+  balancedPort,
+  dnsRecord,
+  imapLogin,
+  mailGreeting,
+  mailTo,
+  onServer,
+  page,
+  type Probe,
+  smsTo,
+  sshLogin,
+} from './probes.js';
+
+export interface Change {
+  /** The words of `directorate`. The command gets `--wait`, and a password if it asks for one. */
+  readonly command: string;
+  /** Without a probe, the change only prepares or tidies up. */
+  readonly probe?: Probe;
+  /** What the probe must not get before the change, and must get right after it. */
+  readonly wanted?: RegExp;
+}
+
+export const PASSWORD = SITE.databasePassword;
+const SUCCESS = /exit 0$/;
+const FAILURE = /exit [1-9]\d*$/;
+const { name: shop, domain } = SITE;
+const OTHER_IP = '10.77.0.82';
+const OTHER_PORT = 13_013;
+const GERMAN_NUMBER = '+4915112345678';
+
+const change = (command: string, probe: Probe, wanted: RegExp): Change => ({ command, probe, wanted });
+const status = (code: number): RegExp => RegExp(`^HTTP/1.1 ${code}`);
+const databaseLogin = (name: string): Probe =>
+  page(`/login.php?user=${shop}_user&password=${PASSWORD}&database=${name}`);
+const proxiedVisit = page('/who.php', domain, '--header', 'X-Forwarded-For: 192.0.2.7');
+
+/**
+ * The changes that test each kind, in their order, or the reason why there are none. Each list removes or archives
+ * what it has added. A kind that is added to the product does not compile until it has an entry.
+ */
+export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
+  site: [
+    change('sites add news.example --user news', page('/', 'news.example'), status(200)),
+    change('sites update news --domains news.example,more.example', page('/', 'more.example'), status(200)),
+    change('sites remove news', page('/', 'news.example'), status(404)),
+    change(`sites update ${shop} --php-memory 192M`, page('/memory.php'), /\n192M/),
+    change(`sites update ${shop} --php-memory 128M`, page('/memory.php'), /\n128M/),
+  ],
+  account: [
+    { command: 'plans add basic --disk 50M --sites 1' },
+    { command: 'accounts order acme acme.example --plan basic --password' },
+    change('accounts suspend acme', page('/', 'acme.example'), status(503)),
+    change('accounts resume acme', page('/', 'acme.example'), status(200)),
+    change('accounts terminate acme', page('/', 'acme.example'), status(404)),
+  ],
+  redirect: [
+    change(`sites redirects add ${shop} old --path /old --target /new`, page('/old'), status(301)),
+    change(`sites redirects remove ${shop} old`, page('/old'), status(404)),
+  ],
+  'protected-directory': [
+    change(`sites protected-directories add ${shop} staff --path /staff --user ada`, page('/staff/'), status(401)),
+    change(`sites protected-directories remove ${shop} staff`, page('/staff/'), status(404)),
+  ],
+  'trusted-proxy': [
+    change(`trusted-proxies add cdn --networks ${SWITCH_ADDRESS}`, proxiedVisit, / 192\.0\.2\.7/),
+    change('trusted-proxies remove cdn', proxiedVisit, RegExp(` ${SWITCH_ADDRESS}`)),
+  ],
+  'upload-account': [
+    change(
+      `sites upload-accounts add ${shop} guest --key-file ${UPLOAD_KEY_FILE}.pub`,
+      sshLogin('sftp', SFTP_PORT, `${shop}.guest`),
+      SUCCESS,
+    ),
+    change(`sites update ${shop} --shell`, sshLogin('ssh', SHELL_PORT, `${shop}.guest`), SUCCESS),
+    change(`sites upload-accounts remove ${shop} guest`, sshLogin('sftp', SFTP_PORT, `${shop}.guest`), FAILURE),
+    { command: `sites update ${shop} --no-shell` },
+  ],
+  database: 'Tested with database-user.',
+  'database-user': [
+    { command: `databases add ${shop} ${shop}_more` },
+    change(
+      `databases users add ${shop} ${shop}_user --databases ${shop}_more --password`,
+      databaseLogin(`${shop}_more`),
+      /done/,
+    ),
+    change(`databases users update ${shop} ${shop}_user --databases ${shop}`, databaseLogin(shop), /done/),
+    change(`databases users remove ${shop} ${shop}_user`, databaseLogin(shop), /denied/),
+    { command: `databases remove ${shop} ${shop}_more` },
+  ],
+  'dns-zone': [
+    change(`dns add-record ${shop} ${domain} new A 192.0.2.7`, dnsRecord(`new.${domain}`, 'A'), /^192\.0\.2\.7/),
+    change(`dns remove-record ${shop} ${domain} new A`, dnsRecord(`new.${domain}`, 'A'), /^exit 0/),
+  ],
+  'dns-service': [
+    change('dns services update main --contact admin@hosting.example', dnsRecord(domain, 'SOA'), / admin\./),
+    { command: 'dns services update main --contact hostmaster@hosting.example' },
+  ],
+  mailbox: [
+    change(`mail mailboxes add ${shop} new@${domain} --password`, imapLogin(`new@${domain}`, PASSWORD), SUCCESS),
+    change(`mail mailboxes remove ${shop} new@${domain}`, mailTo(`new@${domain}`), /RCPT failed: 5/),
+  ],
+  'mail-domain': 'Tested with mail-forwarder.',
+  'mail-forwarder': [
+    { command: `mail domains add ${shop} www.${domain}` },
+    change(
+      `mail forwarders add ${shop} team@www.${domain} --destinations info@${domain}`,
+      mailTo(`team@www.${domain}`),
+      SUCCESS,
+    ),
+    change(`mail forwarders remove ${shop} team@www.${domain}`, mailTo(`team@www.${domain}`), /RCPT failed: 5/),
+    { command: `mail domains remove ${shop} www.${domain}` },
+  ],
+  'sms-link': 'Tested with sms-route.',
+  'sms-route': [
+    { command: `sms links add second --smpp ${SWITCH_ADDRESS}:${SMS.providerPort} --system-id second` },
+    change('sms routes add germany --to +49 --links second --order 0', smsTo(GERMAN_NUMBER), /"second"/),
+    change('sms routes remove germany', smsTo(GERMAN_NUMBER), /"provider"/),
+    { command: 'sms links remove second' },
+  ],
+  'sms-block-list': [
+    change(`sms blocked add complaints ${GERMAN_NUMBER}`, smsTo(GERMAN_NUMBER), /^HTTP\/1.1 4/),
+    change('sms blocked remove complaints', smsTo(GERMAN_NUMBER), /^accepted/),
+  ],
+  'sms-settings': [change('sms settings update --country GB', smsTo('07700900123'), /^accepted/)],
+  'sms-account': [
+    change(
+      `sms accounts add legacy --senders SHOP --apis kannel --http-port ${OTHER_PORT}`,
+      smsTo(GERMAN_NUMBER, 'legacy', OTHER_PORT),
+      /^accepted/,
+    ),
+    change('sms accounts remove legacy', smsTo(GERMAN_NUMBER, 'legacy'), status(401)),
+  ],
+  address: 'Tested with real-server.',
+  'virtual-service': 'Tested with real-server.',
+  policy: 'Nodes get it as a part of the virtual services.',
+  'real-server': [
+    { command: `services add second ${OTHER_IP} --template sms-http --create-address` },
+    change('servers add second --node server-2', balancedPort(9180, OTHER_IP), status(200)),
+    change('services remove second', balancedPort(9180, OTHER_IP), FAILURE),
+    { command: `addresses remove ${OTHER_IP}` },
+  ],
+  'director-settings': [
+    change('director-settings update --tcp-timeout 1234', onServer('ipvsadm --list --timeout'), / 1234 /),
+    { command: 'director-settings update --tcp-timeout 900' },
+  ],
+  'mail-service': [
+    change('mail services update main --host-name mx.hosting.example', mailGreeting, /220 mx\./),
+    { command: 'mail services update main --host-name mail.hosting.example' },
+  ],
+  firewall: 'The scenario firewall-members tests it, because it needs a confirmation.',
+  'firewall-rule': 'As for firewall.',
+  'mail-relay': 'It shows only when the queue delivers.',
+  'sms-keyword': 'It shows only when a phone sends, and is in the same file as the routes.',
+  'cron-job': 'It shows only at its time.',
+  'backup-schedule': 'It shows only at its time.',
+  'sms-monitor': 'It shows only after several checks.',
+  'address-provider': 'It shows only in a failover.',
+  redundancy: 'It shows only in a failover.',
+  'redundancy-group': 'The nodes elect its holder after the operation.',
+  'sms-pair': 'The nodes elect its holder after the operation.',
+  store: 'It starts after the operation, and its state says when it works.',
+  'database-service': 'It starts after the operation, and its state says when it works.',
+  'service-domain': 'It gets its certificate after the operation.',
+  'certificate-authority': 'No node applies it.',
+  plan: 'No node applies it.',
+  'sms-group': 'No node applies it.',
+};

@@ -1,0 +1,87 @@
+/** Each probe uses the cluster once, without a retry, and returns what a client gets, including errors. */
+import type { Schemas } from '#libs/api-client';
+import { SMS_PORTS } from '#libs/contracts';
+import { outside, type WholeCluster } from '../cluster/cluster.js';
+import { MAILBOX, SITE, SMS, VIRTUAL_IP } from '../cluster/layout.js';
+import { UPLOAD_KEY_FILE } from '../cluster/site.js';
+
+/** `server` is the address of the server to ask. A change must be in force on each. */
+export type Probe = (server: string, cluster: WholeCluster) => Promise<string>;
+
+async function run(argv: readonly string[], stdin = ''): Promise<string> {
+  const { stdout, stderr, exitCode } = await outside.exec(argv, { stdin, timeoutMs: 90_000 });
+  return `${stdout}${stderr}exit ${exitCode}`;
+}
+
+const CURL = ['curl', '--silent', '--show-error', '--insecure', '--noproxy', '*', '--connect-timeout', '10'];
+
+export const page =
+  (path: string, host: string = SITE.domain, ...more: string[]): Probe =>
+  (server) =>
+    run([...CURL, '--include', '--header', `Host: ${host}`, ...more, `http://${server}${path}`]);
+
+export const balancedPort =
+  (port: number, address = VIRTUAL_IP): Probe =>
+  () =>
+    run([...CURL, '--include', `http://${address}:${port}/health`]);
+
+export const dnsRecord =
+  (name: string, type: string): Probe =>
+  (server) =>
+    run(['dig', '+short', '+tries=1', `@${server}`, name, type]);
+
+export const mailTo =
+  (address: string): Probe =>
+  () => {
+    const envelope = ['--mail-from', 'ada@elsewhere.example', '--mail-rcpt', address];
+    const url = `smtp://${MAILBOX.server}/client.example`;
+    return run(
+      [...CURL, ...envelope, '--upload-file', '-', url],
+      'From: ada@elsewhere.example\r\nSubject: Hello\r\n\r\nHello\r\n',
+    );
+  };
+
+export const imapLogin =
+  (address: string, password: string): Probe =>
+  () =>
+    run([...CURL, '--user', `${address}:${password}`, `imaps://${MAILBOX.server}/`]);
+
+export const sshLogin =
+  (program: 'sftp' | 'ssh', port: number, login: string): Probe =>
+  () => {
+    const settings = [
+      `Port=${port}`,
+      'BatchMode=yes',
+      'StrictHostKeyChecking=no',
+      'UserKnownHostsFile=/dev/null',
+      'ConnectTimeout=30',
+    ];
+    const options = ['-F', 'none', '-i', UPLOAD_KEY_FILE, ...settings.flatMap((setting) => ['-o', setting])];
+    return run([program, ...options, `${login}@${VIRTUAL_IP}`], 'exit\n');
+  };
+
+/** Returns the gateway's refusal, or the stored message. */
+export const smsTo =
+  (to: string, account: string = SMS.account, port: number = SMS_PORTS.http): Probe =>
+  async (server, { api }) => {
+    const body = ['--json', JSON.stringify({ to, text: `probe-${server}-${Date.now()}` })];
+    const answer = await run([
+      ...CURL,
+      '--include',
+      '--user',
+      `${account}:${SMS.password}`,
+      ...body,
+      `http://${server}:${port}/messages`,
+    ]);
+    const [, id] = /"id":"(\w+)"/.exec(answer) ?? [];
+    if (id === undefined) return answer;
+    return `accepted ${JSON.stringify(await api.get<Schemas['SmsMessageView']>(`/sms/messages/${id}`))}`;
+  };
+
+/** Runs a command line on the server, for settings that show in no single request. */
+export const onServer =
+  (line: string): Probe =>
+  async (server, { servers }) =>
+    (await servers.find(({ address }) => address === server)?.run(line)) ?? '';
+
+export const mailGreeting: Probe = () => run([...CURL, '--verbose', '--request', 'NOOP', `smtp://${MAILBOX.server}`]);
