@@ -76,7 +76,7 @@ ${firstRules.join('\n')}
   }${name === 'webmail' ? ROUNDCUBE_FILES : ''}
   location ${SCRIPT_PATHS[name]} {
     client_max_body_size ${TOOL_UPLOAD_MEGABYTES}m;
-    limit_conn directorate_tools ${REQUESTS_PER_CLIENT};
+    limit_conn directorate_tool_clients ${REQUESTS_PER_CLIENT};
     fastcgi_read_timeout 300s;
     fastcgi_buffers 16 16k;
     fastcgi_buffer_size 32k;
@@ -86,7 +86,11 @@ ${firstRules.join('\n')}
 }`,
   );
   return `server_names_hash_bucket_size 512;
-limit_conn_zone ${visitor.address} zone=directorate_tools:1m;
+# nginx refuses a reload that changes the key of a zone, and the visitor's variable depends on the trusted proxies.
+map ${visitor.address} $directorate_tool_client {
+  default ${visitor.address};
+}
+limit_conn_zone $directorate_tool_client zone=directorate_tool_clients:1m;
 # Other pages may only link to a tool. SameSite cookies would not stop a site below the same parent domain.
 map "$http_sec_fetch_site $request_method $http_sec_fetch_dest" $directorate_foreign_request {
   default 0;

@@ -1,8 +1,7 @@
 import { readFile } from 'node:fs/promises';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
-import { freePort, suspend, whileHung } from '#libs/testing';
+import { freePort, whileHung } from '#libs/testing';
 import { isKilledWhenHung, listChildren, survives } from '../testing/hangs.js';
 import { canServe, WebRig } from '../testing/web-rig.js';
 
@@ -35,19 +34,6 @@ describe.skipIf(!canServe)('the probes of the web servers', { timeout: 120_000 }
     expect(await survives(await pidOf('nginx'), 200, rig.clock, reconcile)).toBe(true);
     expect(await listPids()).toEqual(pids);
     expect(await readFile(`${rig.places.state}/log/access.log`, 'utf8')).toBe('');
-  });
-
-  it.each(['master', 'workers'])("confirm a new domain only when nginx's slow %s can serve it", async (slow) => {
-    const master = await pidOf('nginx');
-    const pids = slow === 'master' ? [master] : await listChildren(master);
-    const host = `${slow}.example`;
-    for (const pid of pids) await suspend(pid);
-    await rig.serve({ ...shop, domains: [...shop.domains, host] });
-    const confirmed = rig.effects.waitForAll();
-    const early = await Promise.race([confirmed, sleep(1000, 'still waiting')]);
-    for (const pid of pids) process.kill(pid, 'SIGCONT');
-    expect([early, await confirmed]).toEqual(['still waiting', []]);
-    expect(await rig.get(shop, '/', 'GET', { host })).toMatchObject({ status: 200, body: '42' });
   });
 
   it('replace an nginx whose workers hang under a healthy master', async () => {

@@ -1,5 +1,11 @@
 import { createHash } from 'node:crypto';
-import { type BackgroundProcess, hasHandledSignal, listAcceptingNginxWorkers, type SitePort } from '#libs/host';
+import {
+  type BackgroundProcess,
+  hasHandledSignal,
+  isAnyNginxWorkerAccepting,
+  listNginxChildren,
+  type SitePort,
+} from '#libs/host';
 import { Daemon, type DaemonHome } from '../daemons/daemon.js';
 import { CHEAP_RESTART, type Probe } from '../daemons/probe.js';
 import type { ProgramCommand, ProcessPort } from '../daemons/supervised-program.js';
@@ -223,14 +229,11 @@ export class WebServer {
   private async reload(): Promise<void> {
     const master = await this.findMaster();
     if (master === null) return;
-    const listWorkers = async (): Promise<number[]> =>
-      this.definition.script === undefined ? listAcceptingNginxWorkers(master.pid) : [];
-    const former = await listWorkers();
+    const former = this.definition.script === undefined ? await listNginxChildren(master.pid) : [];
     await this.home.processes.signalLeader(master, 'SIGHUP');
     this.home.effects?.expect(
       `${this.name} has not loaded its new configuration yet.`,
-      async () =>
-        (await hasHandledSignal(master.pid, 'SIGHUP')) && !(await listWorkers()).some((pid) => former.includes(pid)),
+      async () => (await hasHandledSignal(master.pid, 'SIGHUP')) && !(await isAnyNginxWorkerAccepting(former)),
     );
   }
 
