@@ -242,8 +242,7 @@ export class Gateway {
   }
 
   private describeHealth(): ReturnType<Health> {
-    const isStarting = [...this.links.all.values()].some((link) => link.isStarting);
-    return { refusal: this.refusal, configuration: isStarting ? null : this.configuration.now.digest };
+    return { refusal: this.refusal, configuration: this.links.isAnyStarting ? null : this.configuration.now.digest };
   }
 
   private beat(): void {

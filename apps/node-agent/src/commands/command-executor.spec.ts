@@ -19,6 +19,7 @@ describe(CommandExecutor.name, () => {
   let journal: CommandJournal;
   let executor: CommandExecutor;
   const effects: string[] = [];
+  let endWait: () => void;
 
   beforeEach(async () => {
     path = await mkdtemp(join(tmpdir(), 'directorate-executor-'));
@@ -48,6 +49,11 @@ describe(CommandExecutor.name, () => {
     effects.length = 0;
     const handlers: Partial<CommandHandlers> = {
       'service.control': ({ service }) => Promise.resolve({ effect: effects.push(service) }),
+      'diagnosis.collect': (_payload, context) => {
+        effects.push('wait');
+        context.releaseJob?.();
+        return new Promise<void>((resolve) => (endWait = resolve));
+      },
     };
     executor = new CommandExecutor({
       journal,
@@ -62,6 +68,17 @@ describe(CommandExecutor.name, () => {
   afterEach(async () => {
     await journal.close();
     await rm(path, { recursive: true });
+  });
+
+  it('frees the slot of a command that only waits, also when that is delivered again', async () => {
+    const [commandId, issuedAt] = [ulid(), new Date().toISOString()];
+    const data = { protocol: 1, commandId, machineId, epoch: 1, type: 'diagnosis.collect', issuedAt, payload: {} };
+    await executor.execute({ id: commandId, data });
+    await executor.execute({ id: commandId, data });
+    expect([effects, journal.undelivered()]).toEqual([['wait'], []]);
+    endWait();
+    await executor.idle(60_000);
+    expect(journal.undelivered()).toMatchObject([{ commandId, outcome: 'succeeded' }]);
   });
 
   it('does not rerun a command whose outcome could not be saved, and reports it later', async () => {

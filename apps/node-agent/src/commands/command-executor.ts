@@ -36,7 +36,7 @@ type Ending = Pick<CommandOutcome, 'outcome' | 'error' | 'result'>;
  * outcome.
  */
 export class CommandExecutor {
-  private readonly inFlight = new Map<string, Promise<void>>();
+  private readonly inFlight = new Map<string, { readonly done: Promise<void>; readonly jobEnded: Promise<void> }>();
   /**
    * Outcomes of non-repeatable commands that could not be written, for example to a full disk. The write is retried
    * when the command is delivered again.
@@ -62,24 +62,27 @@ export class CommandExecutor {
     this.options.onOutcome();
   }
 
-  /** Handles one delivery of a command. Resolves when its outcome is in the journal. */
+  /** Handles one delivery of a command. Resolves when its outcome is in the journal, or when it releases its job. */
   async execute(job: Job): Promise<void> {
     const running = this.inFlight.get(job.id);
-    if (running !== undefined) return running;
-    const done = this.handleDelivery(job).finally(() => this.inFlight.delete(job.id));
-    this.inFlight.set(job.id, done);
-    return done;
+    if (running !== undefined) return running.jobEnded;
+    let releaseJob = (): void => undefined;
+    const released = new Promise<void>((resolve) => (releaseJob = resolve));
+    const done = this.handleDelivery(job, releaseJob).finally(() => this.inFlight.delete(job.id));
+    const jobEnded = Promise.race([done, released]);
+    this.inFlight.set(job.id, { done, jobEnded });
+    return jobEnded;
   }
 
   /** Resolves when no command is running, or after the timeout. */
   async idle(timeoutMs: number): Promise<void> {
     const timer = new AbortController();
     const late = this.options.clock.sleep(timeoutMs, timer.signal);
-    await Promise.race([Promise.allSettled(this.inFlight.values()), late]);
+    await Promise.race([Promise.allSettled([...this.inFlight.values()].map(({ done }) => done)), late]);
     timer.abort();
   }
 
-  private async handleDelivery({ id: jobId, data, operationId }: Job): Promise<void> {
+  private async handleDelivery({ id: jobId, data, operationId }: Job, releaseJob: () => void): Promise<void> {
     const { journal } = this.options;
     if (journal.hasOutcome(jobId)) {
       journal.askForRedelivery(jobId);
@@ -100,7 +103,7 @@ export class CommandExecutor {
     }
     const startedAt = this.options.clock.now();
     const ending = parsed.success
-      ? await this.run(parsed.data, startedAt, originOf(jobId, operationId))
+      ? await this.run(parsed.data, startedAt, originOf(jobId, operationId), releaseJob)
       : refused('invalid-input', `The command cannot be read: ${parsed.error.issues[0]?.message ?? 'invalid'}`);
     const outcome: CommandOutcome = {
       commandId: jobId,
@@ -116,7 +119,12 @@ export class CommandExecutor {
     else this.options.onOutcome();
   }
 
-  private async run(envelope: CommandEnvelope, startedAt: Date, origin: LogFields): Promise<Ending> {
+  private async run(
+    envelope: CommandEnvelope,
+    startedAt: Date,
+    origin: LogFields,
+    releaseJob: () => void,
+  ): Promise<Ending> {
     const { identity, journal, log } = this.options;
     const { type, commandId } = envelope;
     const member = identity.member();
@@ -138,7 +146,7 @@ export class CommandExecutor {
     log.info('command started', { ...origin, type });
     const progress = (percent: number, message: string): void =>
       this.options.onProgress(commandId, percent, oneLine(message, 1000));
-    const ending = await this.callHandler(type, payload.data, { commandId, origin, progress });
+    const ending = await this.callHandler(type, payload.data, { commandId, origin, progress, releaseJob });
     log.info('command ended', { ...origin, outcome: ending.outcome, error: ending.error?.message });
     return ending;
   }

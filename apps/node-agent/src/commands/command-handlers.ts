@@ -6,6 +6,11 @@ export interface CommandContext {
   /** Log fields that identify the command: its ID, and its operation's ID if the manager sent one. */
   readonly origin: LogFields;
   progress(percent: number, message: string): void;
+  /**
+   * Frees the command's slot in the node's queue, for a command that only waits from now on. If the agent ends before
+   * the outcome, the manager sends the command again.
+   */
+  releaseJob?(): void;
 }
 
 /**

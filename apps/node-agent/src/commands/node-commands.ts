@@ -45,14 +45,25 @@ export function nodeCommands(parts: NodeCommandParts) {
       const isInTheWay = affectsChanges(parts.documents.current(), state);
       await parts.documents.accept(state, context.origin);
       context.progress(30, 'the document is stored');
-      const { appliedRevision, failures, steps } = await parts.reconciler.wake();
-      const result = { revision: state.revision, appliedRevision, steps, failures, listHashes: state.listHashes };
-      const failure = failures.find((one) => one.isPending !== true && isInTheWay(one));
-      if (failure !== undefined)
-        throw new CommandFailed('apply-failed', `${failure.subject}: ${failure.message}`, result);
-      const unfinished = failures.filter(isInTheWay).map(({ message }) => message);
-      const pending = [...unfinished, ...(await parts.effects.waitForAll())].slice(0, PENDING_MAX);
-      return pending.length === 0 ? result : { ...result, pending: pending.map((one) => oneLine(one, 500)) };
+      const reconcile = async () => {
+        const { appliedRevision, failures, steps } = await parts.reconciler.wake();
+        const result = { revision: state.revision, appliedRevision, steps, failures, listHashes: state.listHashes };
+        const failure = failures.find((one) => one.isPending !== true && isInTheWay(one));
+        if (failure !== undefined)
+          throw new CommandFailed('apply-failed', `${failure.subject}: ${failure.message}`, result);
+        return result;
+      };
+      let result = await reconcile();
+      const delays: string[] = [];
+      if (!parts.effects.isIdle) {
+        context.releaseJob?.();
+        delays.push(...(await parts.effects.waitForAll()));
+        // A start or a change of a database can have failed meanwhile.
+        result = await reconcile();
+      }
+      const pending = [...new Set([...result.failures.filter(isInTheWay).map(({ message }) => message), ...delays])];
+      if (pending.length === 0) return result;
+      return { ...result, pending: pending.slice(0, PENDING_MAX).map((one) => oneLine(one, 500)) };
     },
     'diagnosis.collect': () => parts.diagnosis.collect(),
     'manager.moved': async ({ endpoints }) => {

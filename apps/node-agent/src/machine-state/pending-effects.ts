@@ -1,13 +1,15 @@
 import type { Clock } from '../shared/clock.js';
 
-/** A waiting command occupies one of the four slots of the node's queue, so it must not wait long. */
+/** One stuck program delays the answers to all of the node's documents for this long. */
 const LIMIT_MS = 20_000;
 const POLL_MS = { first: 10, longest: 200 };
+
+type EffectCheck = (timeout: AbortSignal) => boolean | Promise<boolean>;
 
 /** Lets a part say that a program has been given a change, but that its clients may not get the result yet. */
 export interface EffectSink {
   /** `delay` is the sentence that the admin gets if the effect does not come in time. A rejection counts as false. */
-  expect(delay: string, isInForce: (timeout: AbortSignal) => boolean | Promise<boolean>): void;
+  expect(delay: string, isInForce: EffectCheck): void;
 }
 
 /**
@@ -19,7 +21,11 @@ export class PendingEffects implements EffectSink {
 
   constructor(private readonly clock: Clock) {}
 
-  expect(delay: string, isInForce: Parameters<EffectSink['expect']>[1]): void {
+  get isIdle(): boolean {
+    return this.watches.size === 0;
+  }
+
+  expect(delay: string, isInForce: EffectCheck): void {
     const watch = this.poll(isInForce).then((hasCome) => {
       this.watches.delete(watch);
       return hasCome ? null : delay;
@@ -35,13 +41,13 @@ export class PendingEffects implements EffectSink {
     return [...new Set(await Promise.all(this.watches))].filter((delay) => delay !== null);
   }
 
-  private async poll(isInForce: Parameters<EffectSink['expect']>[1]): Promise<boolean> {
+  private async poll(isInForce: EffectCheck): Promise<boolean> {
     const timeout = new AbortController();
     const { signal } = timeout;
-    const check = async (): Promise<boolean> => isInForce(signal);
-    void this.clock.sleep(LIMIT_MS, signal).then(() => timeout.abort());
+    const check = async (): Promise<boolean> => isInForce(AbortSignal.any([signal]));
+    const timedOut = this.clock.sleep(LIMIT_MS, signal).then(() => timeout.abort());
     for (let pauseMs = POLL_MS.first; !signal.aborted; pauseMs = Math.min(1.5 * pauseMs, POLL_MS.longest)) {
-      if (await check().catch(() => false)) {
+      if ((await Promise.race([check().catch(() => false), timedOut])) === true) {
         timeout.abort();
         return true;
       }

@@ -156,6 +156,7 @@ export class SmsPart implements MachinePart {
       .stop()
       .then(() => undefined)
       .finally(() => (this.ending = null));
+    this.options.effects?.expect(pending().message, () => this.ending === null);
   }
 }
 

@@ -16,6 +16,7 @@ export class FakeClock implements Clock {
   }
 
   sleep(ms: number, signal?: AbortSignal): Promise<void> {
+    if (signal?.aborted === true) return Promise.resolve();
     return new Promise((resolve) => {
       this.sleepers.push({ untilMs: this.ms + ms, wake: resolve });
       signal?.addEventListener(

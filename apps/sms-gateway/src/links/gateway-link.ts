@@ -74,6 +74,7 @@ export class GatewayLink implements LinkState {
   /** True for a new link that neither works nor has failed yet. Messages pass it over, and take the next route. */
   get isStarting(): boolean {
     if (this.trouble === null || performance.now() - this.createdMs > START_MS) return false;
+    if (this.isShared) return false;
     const holder = this.transport ?? this.elsewhere;
     return holder === null ? this.withheld === null || isLeasePending(this.withheld) : holder.isConnecting === true;
   }

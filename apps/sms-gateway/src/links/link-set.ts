@@ -27,6 +27,8 @@ export class LinkSet {
   private places: ReadonlyMap<string, number> = new Map();
   /** Links that an admin has moved to this gateway. They stay here even if they do not work. */
   private pinned: ReadonlySet<string> = new Set();
+  /** The links that at least one gateway may hold. */
+  private readonly holdable = new Set<string>();
   private readonly bindPenalty = new BindPenalty();
   private isStopping = false;
 
@@ -39,8 +41,10 @@ export class LinkSet {
     const places = new Map<string, number>();
     const present = new Set(links.map(({ id }) => id));
     for (const id of this.all.keys()) if (!present.has(id)) this.remove(id, true);
+    this.holdable.clear();
     for (const config of links) {
       const standings = standingsOf(config, gateways);
+      if (standings.size > 0) this.holdable.add(config.id);
       const place = standings.get(own);
       if (place !== undefined) places.set(config.id, place);
       const isShared = isSharedKind(config);
@@ -60,6 +64,10 @@ export class LinkSet {
     }
     this.places = places;
     this.pinned = new Set(links.filter(({ heldBy }) => heldBy === own).map(({ id }) => id));
+  }
+
+  get isAnyStarting(): boolean {
+    return [...this.all.values()].some(({ id, isStarting }) => isStarting && this.holdable.has(id));
   }
 
   /** Returns the exclusive links that this gateway is ready to hold, and those that it has released. */

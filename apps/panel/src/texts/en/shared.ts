@@ -37,6 +37,7 @@ export const shared = {
   toasts: {
     show: 'Show the operation',
     ended: { succeeded: 'Done.', failed: 'The operation failed.', cancelled: 'The operation was cancelled.' },
+    stillPending: 'The change is saved, but not in force everywhere yet.',
   },
   chart: {
     view: (title: string) => `${title}: show as`,

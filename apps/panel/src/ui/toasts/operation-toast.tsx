@@ -12,7 +12,7 @@ import type { OfferProps } from './toast.js';
 type Operation = Schemas['OperationView'];
 
 const POLL_MS = 500;
-/** A success toast closes after this time. A failure stays until the user closes it. */
+/** A success toast closes after this time. A failure or a warning stays until the user closes it. */
 const LINGER_MS = 4_000;
 /** The toast of a longer operation, such as a drain, is hidden until it ends. The header or the site still shows it. */
 const WATCHED_MS = 10_000;
@@ -37,17 +37,17 @@ interface OperationToastProps {
 
 /** Shows an operation's current step and progress, and then its result. */
 export function OperationToast({ operation, Offer, onClose }: OperationToastProps): ReactElement | null {
-  const { id, title, state, percent, steps, error } = useOperation(operation);
+  const { id, title, state, percent, steps, error, warning } = useOperation(operation);
   // An operation that a user cancelled is not shown as a failure.
   const how = error?.code === 'cancelled' ? 'cancelled' : state;
   const step = steps.find((one) => one.state === 'running') ?? steps.find((one) => one.state === 'pending');
   const isCustomer = useIsCustomer();
   const [isHeld, hold] = useState(false);
   useEffect(() => {
-    if (state !== 'succeeded' || isHeld) return;
+    if (state !== 'succeeded' || warning !== null || isHeld) return;
     const timer = window.setTimeout(onClose, LINGER_MS);
     return () => window.clearTimeout(timer);
-  }, [state, isHeld, onClose]);
+  }, [state, warning, isHeld, onClose]);
   const [isLong, setLong] = useState(false);
   useEffect(() => {
     const timer = window.setTimeout(() => setLong(true), WATCHED_MS);
@@ -56,7 +56,7 @@ export function OperationToast({ operation, Offer, onClose }: OperationToastProp
   if (isLong && state === 'running') return null;
   return (
     <Alert
-      variant={VARIANTS[how]}
+      variant={warning === null ? VARIANTS[how] : 'warning'}
       title={title}
       actionClose={<AlertActionCloseButton onClose={onClose} />}
       actionLinks={
@@ -78,7 +78,8 @@ export function OperationToast({ operation, Offer, onClose }: OperationToastProp
           {...(step === undefined || isCustomer ? {} : { title: step.title })}
         />
       )}
-      {how !== 'running' && <p>{texts.toasts.ended[how]}</p>}
+      {how !== 'running' && <p>{warning === null ? texts.toasts.ended[how] : texts.toasts.stillPending}</p>}
+      {warning !== null && !isCustomer && <p>{warning}</p>}
       {error !== null && <p>{withHint(inFieldWords(error.message), error.hint)}</p>}
     </Alert>
   );

@@ -134,9 +134,7 @@ export class HealthWatch {
       const watched = this.watched.get(id);
       return watched?.state !== 'unknown' || this.healthOf(watched).state !== 'unknown';
     };
-    this.options.effects?.expect('A new real server has no result of its health check yet.', () =>
-      ids.every(isChecked),
-    );
+    this.options.effects?.expect('A new real server has not passed its health check yet.', () => ids.every(isChecked));
   }
 
   private tasksOf(service: DirectorVirtualService, server: ProbedServer): CheckTask[] {
