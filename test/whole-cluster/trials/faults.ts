@@ -209,8 +209,10 @@ export const FAULTS: Faults = {
     let second = first;
     while (second.machine === first.machine) second = await pick(Object.values(ofMachines))(cluster, pick);
     const seconds = pick(OVERLAP_SECONDS);
-    const injectAfter = async (fault: Fault, ms: number): Promise<void> =>
-      void (await sleep(ms).then(() => fault.inject()));
+    const injectAfter = async (fault: Fault, ms: number): Promise<void> => {
+      await sleep(ms);
+      await fault.inject();
+    };
     return {
       machine: first.machine,
       title: `${first.title}; after ${seconds} s: ${second.title}`,

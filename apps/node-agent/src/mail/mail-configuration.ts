@@ -104,6 +104,7 @@ export class MailConfiguration {
     [this.inputs, this.rendered] = [[], []];
     const plan = planMail(section, sites);
     const hasChanged = await this.write(plan, this.prepared.groups);
+    if (hasChanged) await this.expectAccountsToBeRead();
     [this.plan, this.inputs, this.rendered] = [plan, inputs, [section, sites, programs]];
     return hasChanged;
   }
@@ -142,7 +143,6 @@ export class MailConfiguration {
     });
     for (const program of pendingReloads) await servers.reload(program);
     pendingReloads.clear();
-    if (hasChanged) await this.expectAccountsToBeRead();
     await this.endRevokedSessions(plan);
     await recordSessionTerms(this.options.places, plan);
     return hasChanged;
