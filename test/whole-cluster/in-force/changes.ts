@@ -45,9 +45,9 @@ const proxiedVisit = page('/who.php', domain, '--header', 'X-Forwarded-For: 192.
  */
 export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
   site: [
-    change('sites add news.example --user news', page('/', 'news.example'), status(200)),
-    change('sites update news --domains news.example,more.example', page('/', 'more.example'), status(200)),
-    change('sites remove news', page('/', 'news.example'), status(404)),
+    change('sites add news.example --user gazette', page('/', 'news.example'), status(200)),
+    change('sites update gazette --domains news.example,more.example', page('/', 'more.example'), status(200)),
+    change('sites remove gazette', page('/', 'news.example'), status(404)),
     change(`sites update ${shop} --php-memory 192M`, page('/memory.php'), /\n192M/),
     change(`sites update ${shop} --php-memory 128M`, page('/memory.php'), /\n128M/),
   ],
@@ -106,14 +106,16 @@ export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
   ],
   'mail-domain': 'Tested with mail-forwarder.',
   'mail-forwarder': [
-    { command: `mail domains add ${shop} www.${domain}` },
+    { command: 'sites add letters.example --user letters' },
+    { command: 'mail domains add letters letters.example' },
     change(
-      `mail forwarders add ${shop} team@www.${domain} --destinations info@${domain}`,
-      mailTo(`team@www.${domain}`),
+      `mail forwarders add letters team@letters.example --destinations info@${domain}`,
+      mailTo('team@letters.example'),
       SUCCESS,
     ),
-    change(`mail forwarders remove ${shop} team@www.${domain}`, mailTo(`team@www.${domain}`), /RCPT failed: 5/),
-    { command: `mail domains remove ${shop} www.${domain}` },
+    change('mail forwarders remove letters team@letters.example', mailTo('team@letters.example'), /RCPT failed: 5/),
+    { command: 'mail domains remove letters letters.example' },
+    { command: 'sites remove letters' },
   ],
   'sms-link': 'Tested with sms-route.',
   'sms-route': [
@@ -123,10 +125,13 @@ export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
     { command: 'sms links remove second' },
   ],
   'sms-block-list': [
-    change(`sms blocked add complaints ${GERMAN_NUMBER}`, smsTo(GERMAN_NUMBER), /^HTTP\/1.1 4/),
+    change(`sms blocked add complaints ${GERMAN_NUMBER}`, smsTo(GERMAN_NUMBER), status(403)),
     change('sms blocked remove complaints', smsTo(GERMAN_NUMBER), /^accepted/),
   ],
-  'sms-settings': [change('sms settings update --country GB', smsTo('07700900123'), /^accepted/)],
+  'sms-settings': [
+    change('sms settings update --country GB', smsTo('07700900123'), /^accepted/),
+    { command: 'sms settings update --country none' },
+  ],
   'sms-account': [
     change(
       `sms accounts add legacy --senders SHOP --apis kannel --http-port ${OTHER_PORT}`,

@@ -1,6 +1,7 @@
 /** Each probe uses the cluster once, without a retry, and returns what a client gets, including errors. */
 import type { Schemas } from '#libs/api-client';
 import { SMS_PORTS } from '#libs/contracts';
+import { eventually, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
 import { outside, type WholeCluster } from '../cluster/cluster.js';
 import { MAILBOX, SITE, SMS, VIRTUAL_IP } from '../cluster/layout.js';
 import { UPLOAD_KEY_FILE } from '../cluster/site.js';
@@ -60,10 +61,20 @@ export const sshLogin =
     return run([program, ...options, `${login}@${VIRTUAL_IP}`], 'exit\n');
   };
 
-/** Returns the gateway's refusal, or the stored message. */
+/** Waits until the message has left the queue. Before that, it has no link, and its account cannot be removed. */
+export async function untilDispatched({ api }: WholeCluster, id: string): Promise<Schemas['SmsMessageView']> {
+  const read = async (): Promise<Schemas['SmsMessageView']> => {
+    const message = await api.get<Schemas['SmsMessageView']>(`/sms/messages/${id}`);
+    waitUnless(message.state !== 'queued' && message.state !== 'sending', `It is ${message.state}.`);
+    return message;
+  };
+  return (await eventually('the SMS to leave the queue', PATIENCE_MS, read, 1000)).value;
+}
+
+/** Returns the gateway's refusal, or the dispatched message. */
 export const smsTo =
   (to: string, account: string = SMS.account, port: number = SMS_PORTS.http): Probe =>
-  async (server, { api }) => {
+  async (server, cluster) => {
     const body = ['--json', JSON.stringify({ to, text: `probe-${server}-${Date.now()}` })];
     const answer = await run([
       ...CURL,
@@ -75,7 +86,7 @@ export const smsTo =
     ]);
     const [, id] = /"id":"(\w+)"/.exec(answer) ?? [];
     if (id === undefined) return answer;
-    return `accepted ${JSON.stringify(await api.get<Schemas['SmsMessageView']>(`/sms/messages/${id}`))}`;
+    return `accepted ${JSON.stringify(await untilDispatched(cluster, id))}`;
   };
 
 /** Runs a command line on the server, for settings that show in no single request. */

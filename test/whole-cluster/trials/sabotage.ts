@@ -4,10 +4,12 @@ import { mustRun } from '../../../lab/src/index.js';
 import { Audit } from '../checks/audit.js';
 import { BackupCheck } from '../checks/backup-check.js';
 import { PurgeCheck } from '../checks/purge-check.js';
+import { deliverMail } from '../clients/mail.js';
 import { sendSms } from '../clients/sms.js';
 import { expectPage } from '../clients/visitor.js';
 import { outside } from '../cluster/cluster.js';
 import { MAILBOX, ROLE_ADDRESSES, SITE, VIRTUAL_IP, VISITOR_NETWORK } from '../cluster/layout.js';
+import { untilDispatched } from '../in-force/probes.js';
 import { type Experiment, type Trial, Violation } from './experiment.js';
 import { SITE_DIRECTORY } from './site-user.js';
 
@@ -70,6 +72,9 @@ async function damageData(experiment: Experiment): Promise<void> {
   const { cluster, clients, say } = experiment;
   say('  Acknowledged data is deleted and doubled');
   const backups = await BackupCheck.start(cluster, clients);
+  // This also waits for the automatic first backup, whose snapshots would otherwise hide the damage.
+  const earlyViolations = await backups.backUpAfterFaults();
+  expect(earlyViolations.length === 0, `Before the damage: ${earlyViolations.join('\n')}`);
   const [line, otherLine] = clients.listAcknowledged('file');
   const [row, otherRow] = clients.listAcknowledged('row');
   const [[upload], [policy], [text = '']] = [
@@ -86,11 +91,15 @@ async function damageData(experiment: Experiment): Promise<void> {
   await inSite(`sed -i '/^${line}$/d' data/lines && sed -i 1p data/cron-runs && rm uploads/${upload}`);
   await runSql(`DELETE FROM entry WHERE name = '${row}'`);
   await cluster.cli(`policies remove ${policy} --wait`);
-  await cluster.api.send('POST', '/sms/messages', { to: '+447700900123', text, from: 'SHOP' });
+  const copy = { to: '+447700900123', text, from: 'SHOP' };
+  const { body } = await cluster.api.send<{ id: string }>('POST', '/sms/messages', copy);
+  await untilDispatched(cluster, body.id);
   await loseSms(experiment);
   const imap = ['curl', '--silent', '--insecure', '--user', `${MAILBOX.address}:${MAILBOX.password}`];
   for (const command of [String.raw`STORE 1:* +FLAGS.SILENT \Deleted`, 'CLOSE'])
     await mustRun(outside, [...imap, `imaps://${MAILBOX.server}/INBOX`, '--request', command]);
+  // Dovecot refuses the audit's FETCH 1:* in an empty mailbox.
+  await deliverMail('after-the-deletion');
 
   const lost = ['lines', 'database rows', 'uploads', 'changes', 'SMS', 'mails'].map((what) => RegExp(`Lost ${what}`));
   const doubled = ['lines', 'database rows', 'cron runs', 'SMS'].map((what) => RegExp(`Doubled ${what}`));
@@ -108,7 +117,9 @@ async function loseSms({ cluster, clients }: Experiment): Promise<void> {
   await cluster.cli('sms links add nowhere --loopback');
   await cluster.cli('sms routes add nowhere --to +49 --links nowhere --order 0 --wait');
   const key = `lost-${Date.now()}`;
-  clients.messageIds.set(key, await sendSms(VIRTUAL_IP, key, '+4915112345678'));
+  const id = await sendSms(VIRTUAL_IP, key, '+4915112345678');
+  await untilDispatched(cluster, id);
+  clients.messageIds.set(key, id);
   clients.attempts.push({ kind: 'sms', key, fromMs: Date.now(), toMs: Date.now(), failure: null });
   await cluster.cli('sms routes remove nowhere');
   await cluster.cli('sms links remove nowhere --wait');
