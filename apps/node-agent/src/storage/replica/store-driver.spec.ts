@@ -39,6 +39,15 @@ describe('the only node with a current copy', () => {
 });
 
 describe('a standby', () => {
+  it.each([
+    [BOTH, true],
+    [ONLY_B, false],
+  ])('reports whether the copies are in sync, which a rolling run of 0.3 waits for', async (record, isInSync) => {
+    const rig = new StoreRig(filesWith('a1'), record);
+    await rig.standBy('b');
+    expect(rig.report()).toMatchObject({ isInSync });
+  });
+
   it('prepares its NFS server while the partner serves, and not when a failover is due', async () => {
     const rig = new StoreRig(filesWith('a1'), BOTH);
     await rig.standBy();

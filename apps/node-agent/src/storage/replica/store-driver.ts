@@ -56,6 +56,8 @@ export class StoreDriver implements RoleDriver {
   /** Why a store that this node has given up cannot be unmounted yet. */
   private releaseHang: string | null = null;
   private isDiskOnlyFault = false;
+  /** The arbiter's record as this node saw it last while it stood by. */
+  private standbyRecord: CopyRecord | null = null;
 
   constructor(private readonly options: StoreDriverOptions) {
     this.chores = new Chores(options);
@@ -73,6 +75,7 @@ export class StoreDriver implements RoleDriver {
       else if (drbd.status()?.isPrimary === true) await this.release();
       for (const question of drbd.questions()) drbd.answer(question, false);
       const record = parseRecord(sight.record);
+      this.standbyRecord = sight.isKnown ? record : null;
       if (record === null && replica.isFounder && sight.isKnown) return this.whyNotFound(replica);
       await this.copy.attach(replica, record, sight.isKnown);
       if (!sight.isKnown) return 'The arbiter is unreachable.';
@@ -196,7 +199,7 @@ export class StoreDriver implements RoleDriver {
     return {
       id: replica.id,
       isWhole: isPromotable(status) || status?.disk === 'Outdated',
-      isInSync: record?.currentIds.length === 2,
+      isInSync: (record ?? this.standbyRecord)?.currentIds.length === 2,
       syncPercent: status?.syncPercent ?? null,
       isHeir: replica.isEnding && (record?.isFinal ?? this.isPlain(replica)),
       ...(usesPartnerDisk(status)
@@ -294,6 +297,7 @@ export class StoreDriver implements RoleDriver {
   private hold({ ownId, partner }: Replica, term: Term, record: CopyRecord): Holding {
     const recordWriter = new CopyRecordWriter(this.options.drbd, term, { ownId, partnerId: partner.machineId }, record);
     void this.watch(term.signal, () => recordWriter.step(this.replica()?.isEnding === true));
+    this.standbyRecord = null;
     this.holding = { term, recordWriter, isPromoted: false };
     return this.holding;
   }
