@@ -39,6 +39,7 @@ async function main(verb: string | undefined, args: readonly string[]): Promise<
     case 'serve': {
       tuneHeap();
       trimMemoryRegularly();
+      await startWatchdog();
       const { awaitTurn } = await import('./pair-turn.js');
       const config = await awaitTurn(readManagerConfig(processEnvironment()), () => import('./serve.js'));
       const { withConnectionRetries } = await import('./platform/database/slow-start.js');
@@ -93,6 +94,15 @@ async function main(verb: string | undefined, args: readonly string[]): Promise<
     default:
       process.stderr.write(`${verb === undefined ? '' : `There is no command "${verb}".\n\n`}${USAGE}`);
       return 2;
+  }
+}
+
+async function startWatchdog(): Promise<void> {
+  const { startServiceWatchdog } = await import('#libs/installation');
+  try {
+    startServiceWatchdog();
+  } catch (error) {
+    process.stderr.write(`systemd will not restart this manager if it hangs: ${messageOf(error)}\n`);
   }
 }
 

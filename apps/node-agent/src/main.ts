@@ -25,8 +25,6 @@ import { systemClock } from './shared/clock.js';
 import { Log } from './shared/log.js';
 import { AGENT_VERSION } from './version.js';
 
-const HUNG_AFTER_SECONDS = 120;
-
 const USAGE = `directorate-agent ${AGENT_VERSION}: the node agent of a Directorate cluster
 
   directorate-agent run                 run the agent until SIGTERM; the kernel keeps handling traffic afterwards;
@@ -160,7 +158,7 @@ async function main(args: readonly string[]): Promise<number> {
   process.on('unhandledRejection', (reason) => log.error('unhandled rejection', { error: messageOf(reason) }));
   process.on('uncaughtException', (error) => log.error('uncaught exception', { error: error.stack ?? error.message }));
   try {
-    startServiceWatchdog(HUNG_AFTER_SECONDS);
+    startServiceWatchdog();
   } catch (error) {
     log.warn('systemd will not restart this agent if it hangs', { error: messageOf(error) });
   }

@@ -1,5 +1,5 @@
 export { SpawnRunner, type CommandRunner, ResticProgram, writeWhole } from '#libs/host';
-export { explainResticError, resticFaultOf, retryAfterUnlock } from '#libs/host';
+export { explainResticError, resticFaultOf, retryAfterUnlock, startServiceWatchdog } from '#libs/host';
 export { fault, type Finding, findingText, good, runGuardedCheck, warning } from '#libs/errors';
 export { asOwnerOf, type Owner, ownerOf } from './owner.js';
 export { dumpDatabase, dumpWholeDatabase, loadDump } from './postgres-programs.js';

@@ -5,7 +5,7 @@ import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
 import { VRRP_ADVERT_MS } from '../cluster/layout.js';
 import { type Experiment, type Impact, NOTICE_MS, type Trial } from './experiment.js';
 
-const printMainPid = (name: string): string => `systemctl show --value --property MainPID 'directorate-${name}-*'`;
+const printMainPid = (name: string): string => `systemctl show --value --property MainPID 'directorate-${name}*'`;
 /** Each command prints one process of a program. Its parent and its children keep running while it is frozen. */
 const PID_COMMANDS = {
   keepalived: 'cat /var/lib/directorate/agent/failover/vrrp.pid',
@@ -13,6 +13,8 @@ const PID_COMMANDS = {
   MariaDB: printMainPid('mariadb'),
   etcd: printMainPid('etcd'),
   'the SMS gateway': printMainPid('sms-gateway'),
+  'the manager': printMainPid('manager.service'),
+  Redis: printMainPid('redis.service'),
 };
 /** Long enough for the other director to take the virtual IP, and too short for a writer role to move. */
 const SNAPSHOT_MS = 6 * VRRP_ADVERT_MS;
@@ -57,5 +59,7 @@ export const hangs: Trial = {
     await freeze(experiment, ['MariaDB', standby], ['etcd', standby], ['the SMS gateway', standby]);
     await freeze(experiment, ['PostgreSQL', await cluster.findHolder('manager')]);
     await freeze(experiment, ['PostgreSQL', cluster.otherServer(await cluster.findHolder('manager'))]);
+    await freeze(experiment, ['Redis', await cluster.findHolder('manager')]);
+    await freeze(experiment, ['the manager', await cluster.findHolder('manager')]);
   },
 };

@@ -19,6 +19,7 @@ import { connectionTo } from './database-settings.js';
 import { examine } from './examine.js';
 import { ManagerDriver } from './manager-driver.js';
 import { type Pair, PairMachine, type PairMachineOptions } from './pair-machine.js';
+import { QueueWatch } from './queue-watch.js';
 import { digestSharedSettings } from './shared-settings.js';
 
 interface PairContext extends Pick<PairMachineOptions, 'onService'> {
@@ -120,6 +121,16 @@ export function composeManagerPair(context: MemberContext): ManagerPair {
     // The driver reports a full disk and a missing manager.
     await manager.writeAddress(role?.addresses[0]?.address ?? null).catch(() => undefined);
   };
+  const queueWatch = new QueueWatch(async () => (await machine.manager.config()).redis.path, context.clock);
+  const replaceHungQueue = async (): Promise<void> => {
+    const detail = await queueWatch.killIfHung();
+    if (detail === null) return;
+    context.log.error("the manager's Redis hung, and is restarted", { detail });
+    context.onService?.(
+      { name: 'redis', state: 'failed', detail, since: context.clock.now().toISOString() },
+      'running',
+    );
+  };
   return {
     driver,
     part: {
@@ -129,6 +140,7 @@ export function composeManagerPair(context: MemberContext): ManagerPair {
         document = next;
         void settle();
         void inspectManager();
+        void replaceHungQueue();
         const failures = failure === null ? [] : [{ subject: 'manager pair', message: failure, concerns: [] }];
         return Promise.resolve({ aim: '', steps: [], failures });
       },
