@@ -63,6 +63,29 @@ it('confirms a new route only when messages take it, also on the gateway that do
   expect(await sendAfterAdding(link)).toEqual([link.id, link.id]);
 });
 
+it('keeps messages on their route while its link moves to the other gateway and back', async () => {
+  const link = linkTo(provider.transport(10));
+  await sendAfterAdding(link);
+  const routes = [link, former].map(routeTo);
+  const readRows = async (sql: string, id: unknown) => (await cluster.pool.query<{ id: string }>(sql, [id])).rows;
+  const ids: unknown[] = [];
+  for (const file of gateways.keys()) {
+    const { machineId } = JSON.parse(await readFile(file, 'utf8')) as { machineId: string };
+    await cluster.configure({ links: [{ ...link, nodeIds: [machineId] }, former], routes });
+    const sendAndReadHolder = async () => {
+      for (const { ports } of gateways.values())
+        ids.push((await ask(ports.http, 'POST', '/messages', { to: '+447700900123', text: 'Hello' })).body['id']);
+      return readRows('SELECT machine_id AS id FROM sms.lease WHERE link_id = $1', link.id);
+    };
+    await expect.poll(sendAndReadHolder, { interval: 20, timeout: 25_000 }).toEqual([{ id: machineId }]);
+    const listWaiting = () => readRows(`SELECT id FROM sms.message WHERE id = ANY ($1) AND state = 'queued'`, ids);
+    await expect.poll(listWaiting, { timeout: 25_000 }).toEqual([]);
+  }
+  expect(await readRows('SELECT DISTINCT link_id AS id FROM sms.message WHERE id = ANY ($1)', ids)).toEqual([
+    { id: link.id },
+  ]);
+});
+
 it('confirms a new route whose provider refuses the connection, and uses the next route', async () => {
   await provider.stop();
   expect(await sendAfterAdding(linkTo(provider.transport(10)))).toEqual([former.id, former.id]);

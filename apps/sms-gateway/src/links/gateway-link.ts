@@ -14,6 +14,8 @@ const URGENT_PART = 0.1;
 const ANSWERS = 100;
 /** A link that has not come up in this time no longer holds up the confirmation of other changes. */
 const START_MS = 30_000;
+/** How long messages wait for a link that moves to another gateway, before they take the next route. */
+const MOVE_MS = 5000;
 
 /** A link to a provider, as this gateway sees and uses it. */
 export class GatewayLink implements LinkState {
@@ -45,6 +47,7 @@ export class GatewayLink implements LinkState {
   private sent = 0;
   private sentBefore = 0;
   private readonly createdMs = performance.now();
+  private workedAtMs = -Infinity;
   private countedMs = performance.now();
   private lastReported: Pick<ObservedSmsLink, 'state' | 'detail' | 'since'> | null = null;
 
@@ -73,8 +76,16 @@ export class GatewayLink implements LinkState {
 
   /** True for a new link that neither works nor has failed yet. Messages pass it over, and take the next route. */
   get isStarting(): boolean {
-    if (this.trouble === null || performance.now() - this.createdMs > START_MS) return false;
-    if (this.isShared) return false;
+    return performance.now() - this.createdMs <= START_MS && this.awaitsFirstBind;
+  }
+
+  get isMoving(): boolean {
+    return performance.now() - this.workedAtMs <= MOVE_MS && this.awaitsFirstBind;
+  }
+
+  /** True until a gateway has taken the link, and its first attempt to connect has ended. */
+  private get awaitsFirstBind(): boolean {
+    if (this.trouble === null || this.isShared) return false;
     const holder = this.transport ?? this.elsewhere;
     return holder === null ? this.withheld === null || isLeasePending(this.withheld) : holder.isConnecting === true;
   }
@@ -141,6 +152,11 @@ export class GatewayLink implements LinkState {
     this.releaseSlots();
   }
 
+  /** Call this before the link's holder may change. */
+  noteIfWorking(): void {
+    if (this.trouble === null) this.workedAtMs = performance.now();
+  }
+
   hold(transport: Transport): void {
     this.transport = transport;
     this.elsewhere = null;
@@ -159,6 +175,7 @@ export class GatewayLink implements LinkState {
 
   /** Finishes the messages in flight and closes the link, so that another gateway can hold it. */
   async handOver(): Promise<void> {
+    this.noteIfWorking();
     const { transport } = this;
     this.transport = null;
     this.elsewhere = null;

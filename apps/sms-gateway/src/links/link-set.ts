@@ -103,6 +103,7 @@ export class LinkSet {
     );
     const others = new Map(links.map((link) => [link.linkId, link]));
     for (const link of this.all.values()) {
+      link.noteIfWorking();
       link.sentToday = sent.find(({ id }) => id === link.id)?.count ?? 0;
       link.queued = queued.find(({ linkId }) => linkId === link.id)?.count ?? 0;
       if (link.queued > 0) link.hasBacklog = true;

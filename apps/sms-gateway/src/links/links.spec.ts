@@ -98,6 +98,22 @@ describe(GatewayLink.name, () => {
     expect(one.observed(new Date())).toMatchObject({ state, detail });
   });
 
+  it('lets messages wait for a handover, but not for long, and not once the next bind has failed', async () => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const one = new GatewayLink(link(), false, 1);
+    expect(one.isMoving).toBe(false);
+    one.hold(new FakeTransport());
+    await one.handOver();
+    expect(one.isMoving).toBe(true);
+    one.elsewhere = { trouble: 'the bind was refused', outstanding: 0 };
+    expect(one.isMoving).toBe(false);
+    one.elsewhere = { trouble: 'it is connecting', outstanding: 0, isConnecting: true };
+    expect(one.isMoving).toBe(true);
+    vi.advanceTimersByTime(5001);
+    expect(one.isMoving).toBe(false);
+  });
+
   it('reports a modem that is still connecting as connecting, not as failed', () => {
     const one = new GatewayLink(link(), false, 1);
     one.hold(Object.assign(new FakeTransport(), { trouble: '/dev/ttyUSB0: it is connecting', isConnecting: true }));

@@ -19,6 +19,8 @@ export interface RoutedMessage {
 export interface LinkState {
   /** Why the link cannot accept messages, or null if it works. */
   readonly trouble: string | null;
+  /** True while a working link moves to another gateway. Messages wait for it despite its trouble. */
+  readonly isMoving?: boolean;
   /** The number of messages that are queued for the link or in flight. */
   readonly outstanding: number;
 }
@@ -49,6 +51,8 @@ export interface RouteChoice {
 const ATTEMPTS_ON_A_ROUTE = 3;
 
 type Part = Pick<SmsSection, 'routes' | 'links'>;
+
+const takesMessages = (state: LinkState | undefined): boolean => state?.trouble === null || state?.isMoving === true;
 
 /** Routes messages: chooses the first route that matches and has a working link. */
 export class SmsRouter {
@@ -180,7 +184,7 @@ export class SmsRouter {
 
   private usable(route: SmsRoute, states: ReadonlyMap<string, LinkState>): SmsRoute['links'] {
     return route.links.filter(
-      ({ linkId, weight }) => weight > 0 && this.links.has(linkId) && states.get(linkId)?.trouble === null,
+      ({ linkId, weight }) => weight > 0 && this.links.has(linkId) && takesMessages(states.get(linkId)),
     );
   }
 
