@@ -24,6 +24,14 @@ const FINDINGS: Readonly<Record<string, readonly [keyof AccountFilesResult, stri
   link: ['tasks', 'These links lead to files that the site does not have:'],
   private: ['notes', 'Visitors get 403 for files that not everybody may read, such as'],
 };
+/** A site's Apache runs as the owner of the files, so their mode does not protect them. */
+const FINDINGS_WITH_APACHE: typeof FINDINGS = {
+  ...FINDINGS,
+  private: [
+    'tasks',
+    'With Apache, visitors can download the files that were private by their mode. Move them out of the document root, such as',
+  ],
+};
 
 /** A site's directory on this node. */
 export interface SiteHome {
@@ -121,7 +129,7 @@ async function transfer(
 async function adaptHome(
   copy: string,
   { uid }: SiteHome,
-  { root, documentRoot, homes, hostSettings }: CommandPayload<'account.copy-files'>,
+  { root, documentRoot, homes, hostSettings, usesApache }: CommandPayload<'account.copy-files'>,
 ): Promise<AccountFilesResult> {
   let printed = '';
   await asSiteUser(uid)('/usr/bin/perl', ['-e', ADAPT_HOME, '--', copy, root, documentRoot, ...homes], {
@@ -129,7 +137,7 @@ async function adaptHome(
     output: async (from) => void (printed = await text(from)),
   });
   const found: AccountFilesResult = { tasks: [], notes: [] };
-  for (const [kind, [list, start]] of Object.entries(FINDINGS)) {
+  for (const [kind, [list, start]] of Object.entries(usesApache ? FINDINGS_WITH_APACHE : FINDINGS)) {
     const paths = printed
       .split('\0')
       .flatMap((line) => (line.startsWith(`${kind} `) ? line.slice(kind.length + 1) : []));

@@ -48,7 +48,8 @@ export const files = {
     targetHelp: 'Such as html/blog. It is created if it does not exist.',
     copyPath: 'Path of the copy',
     archive: 'Name of the archive',
-    archiveHelp: 'It must end in .zip or .tar.gz. Visitors cannot download it unless you set its permissions to 644.',
+    archiveHelp:
+      'It must end in .zip or .tar.gz. Visitors can download it if the site uses Apache, or if you set its permissions to 644.',
     replaceExisting: 'Replace existing files',
     removeWhy: 'Directories are deleted with their contents. Only a backup can bring them back.',
     modeTitle: (names: readonly string[]) => `Permissions of ${named(names)}`,
