@@ -1,5 +1,6 @@
 /**
  * An SMS provider that speaks SMPP. It prints one JSON line when a bind begins, when a bind ends, and for each message.
+ * A phone that gets the text `Reply WORDS` sends those words back.
  *
  * usage: node sms-provider.js <address> <port> <milliseconds that an answer takes>
  */
@@ -23,7 +24,16 @@ createServer((socket) => {
       } else if (request.command === 'submit_sm') {
         messages += 1;
         const messageId = String(messages);
-        say({ bind, event: 'message', text: Buffer.from(request.body.shortMessage).toString('latin1') });
+        const { source, destination, shortMessage } = request.body;
+        const text = Buffer.from(shortMessage).toString('latin1');
+        say({ bind, event: 'message', text });
+        const [, words] = /^Reply (.+)/.exec(text) ?? [];
+        if (words !== undefined)
+          void own.request('deliver_sm', {
+            source: destination,
+            destination: source,
+            shortMessage: Buffer.from(words),
+          });
         setTimeout(() => own.respond(request, { body: { messageId } }), Number(delayMs));
       } else if (request.command !== 'outbind' && request.command !== 'alert_notification') {
         own.respond(request, { status: STATUS.invalidCommand });

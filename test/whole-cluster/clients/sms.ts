@@ -29,7 +29,7 @@ export async function sendSms(host: string, text: string, to = '+447700900123'):
     method: 'POST',
     path: '/messages',
     auth: `${SMS.account}:${SMS.password}`,
-    headers: { 'content-type': 'application/json', 'idempotency-key': text },
+    headers: { 'content-type': 'application/json', 'idempotency-key': encodeURI(text) },
   };
   return (JSON.parse(await fetchOnce(options, TIMEOUT_MS, JSON.stringify({ to, text }))) as { id: string }).id;
 }

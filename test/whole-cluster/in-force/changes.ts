@@ -1,17 +1,21 @@
-import { SFTP_PORT, SHELL_PORT } from '#libs/contracts';
+import { AGENT_PORT, SFTP_PORT, SHELL_PORT } from '#libs/contracts';
 import type { KindType } from '#libs/kinds';
 import { SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
 import { SITE, SMS } from '../cluster/layout.js';
 import { UPLOAD_KEY_FILE } from '../cluster/site.js';
 import {
   balancedPort,
+  cronOutput,
   dnsRecord,
   imapLogin,
   mailGreeting,
   mailTo,
   onServer,
+  openPort,
   page,
   type Probe,
+  relayAmong,
+  smsFromPhone,
   smsTo,
   sshLogin,
 } from './probes.js';
@@ -23,6 +27,8 @@ export interface Change {
   readonly probe?: Probe;
   /** What the probe must not get before the change, and must get right after it. */
   readonly wanted?: RegExp;
+  /** The command that keeps the change. It runs after the probe. */
+  readonly confirmation?: string;
 }
 
 export const PASSWORD = SITE.databasePassword;
@@ -37,6 +43,7 @@ const change = (command: string, probe: Probe, wanted: RegExp): Change => ({ com
 const status = (code: number): RegExp => RegExp(`^HTTP/1.1 ${code}`);
 const databaseLogin = (name: string): Probe =>
   page(`/login.php?user=${shop}_user&password=${PASSWORD}&database=${name}`);
+const agentPort = openPort(AGENT_PORT);
 const proxiedVisit = page('/who.php', domain, '--header', 'X-Forwarded-For: 192.0.2.7');
 
 /**
@@ -146,8 +153,9 @@ export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
   'real-server': [
     { command: `services add second ${OTHER_IP} --template sms-http --create-address` },
     change('servers add second --node server-2', balancedPort(9180, OTHER_IP), status(200)),
-    change('services remove second', balancedPort(9180, OTHER_IP), FAILURE),
-    { command: `addresses remove ${OTHER_IP}` },
+    // While the director has the address, its own gateway answers there.
+    change('services remove second', onServer(`ipvsadm --save -n | grep -c ${OTHER_IP} || true`), /^0/),
+    change(`addresses remove ${OTHER_IP}`, balancedPort(9180, OTHER_IP), FAILURE),
   ],
   'director-settings': [
     change('director-settings update --tcp-timeout 1234', onServer('ipvsadm --list --timeout'), / 1234 /),
@@ -157,11 +165,27 @@ export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
     change('mail services update main --host-name mx.hosting.example', mailGreeting, /220 mx\./),
     { command: 'mail services update main --host-name mail.hosting.example' },
   ],
-  firewall: 'The scenario firewall-members tests it, because it needs a confirmation.',
-  'firewall-rule': 'As for firewall.',
-  'mail-relay': 'It shows only when the queue delivers.',
-  'sms-keyword': 'It shows only when a phone sends, and is in the same file as the routes.',
-  'cron-job': 'It shows only at its time.',
+  firewall: 'Tested with firewall-rule.',
+  'firewall-rule': [
+    { ...change('firewall enable --accept-warnings', agentPort, FAILURE), confirmation: 'firewall confirm' },
+    change(`firewall rules add agents --ports tcp/${AGENT_PORT}`, agentPort, SUCCESS),
+    { ...change('firewall rules remove agents', agentPort, FAILURE), confirmation: 'firewall confirm' },
+    change('firewall disable', agentPort, SUCCESS),
+  ],
+  'mail-relay': [
+    { command: `mail relays add provider --host ${SWITCH_ADDRESS} --port 2525 --encryption none` },
+    change('mail relays update provider --port 2526', relayAmong([2525, 2526]), /2526/),
+    { command: 'mail relays remove provider' },
+  ],
+  'sms-keyword': [
+    change('sms keywords add hours --opt-in', smsFromPhone('hours'), /hours/),
+    change('sms keywords remove hours', smsFromPhone('hours'), /no keyword/),
+  ],
+  'cron-job': [
+    { command: `sites cron-jobs add ${shop} report --schedule @yearly --command pwd` },
+    change(`sites cron-jobs update ${shop} report --command uname`, cronOutput('report'), /Linux/),
+    { command: `sites cron-jobs remove ${shop} report` },
+  ],
   'backup-schedule': 'It shows only at its time.',
   'sms-monitor': 'It shows only after several checks.',
   'address-provider': 'It shows only in a failover.',

@@ -1,10 +1,14 @@
 /** Each probe uses the cluster once, without a retry, and returns what a client gets, including errors. */
+import { once } from 'node:events';
+import { SMTPServer } from 'smtp-server';
 import type { Schemas } from '#libs/api-client';
 import { SMS_PORTS } from '#libs/contracts';
 import { eventually, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
 import { outside, type WholeCluster } from '../cluster/cluster.js';
 import { MAILBOX, SITE, SMS, VIRTUAL_IP } from '../cluster/layout.js';
 import { UPLOAD_KEY_FILE } from '../cluster/site.js';
+import { SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
+import { sendSms } from '../clients/sms.js';
 
 /** `server` is the address of the server to ask. A change must be in force on each. */
 export type Probe = (server: string, cluster: WholeCluster) => Promise<string>;
@@ -96,3 +100,66 @@ export const onServer =
     (await servers.find(({ address }) => address === server)?.run(line)) ?? '';
 
 export const mailGreeting: Probe = () => run([...CURL, '--verbose', '--request', 'NOOP', `smtp://${MAILBOX.server}`]);
+
+/** Returns the keyword that a message from a phone has matched. */
+export const smsFromPhone =
+  (word: string): Probe =>
+  async (server, { api }) => {
+    const text = `${word} ${server} ${Date.now()}`;
+    await sendSms(server, `Reply ${text}`);
+    const read = async (): Promise<string> => {
+      const { items } = await api.get<{ items: Schemas['SmsReceivedView'][] }>('/sms/received');
+      const message = items.find((one) => one.text === text);
+      waitUnless(message !== undefined, 'It has not arrived.');
+      return message.keyword?.name ?? 'no keyword';
+    };
+    return (await eventually('the reply', PATIENCE_MS, read, 1000)).value;
+  };
+
+export const openPort =
+  (port: number): Probe =>
+  (server) =>
+    run(['timeout', '5', 'bash', '-c', `: </dev/tcp/${server}/${port}`]);
+
+/** For something that the cluster does in one place. Both servers get the answer of a single attempt. */
+function ofCluster(ask: (cluster: WholeCluster) => Promise<string>): Probe {
+  let pending: Promise<string> | undefined;
+  return (_server, cluster) => (pending ??= ask(cluster).finally(() => (pending = undefined)));
+}
+
+export const cronOutput = (job: string): Probe =>
+  ofCluster(async (cluster) => {
+    await cluster.cli(`sites cron-jobs run ${SITE.name} ${job} --wait`);
+    return cluster.cli(`sites cron-jobs output ${SITE.name} ${job}`);
+  });
+
+/** Sends mail from the mailbox to another domain, and returns the port of the relay that gets it. */
+export const relayAmong = (ports: readonly number[]): Probe =>
+  ofCluster(async () => {
+    let usedPort: string | undefined;
+    const relays = ports.map((port) => {
+      const relay = new SMTPServer({
+        disabledCommands: ['AUTH', 'STARTTLS'],
+        disableReverseLookup: true,
+        onData: (stream, _session, done) => void stream.on('end', () => done(null, (usedPort = String(port)))).resume(),
+      });
+      return relay.listen(port, SWITCH_ADDRESS);
+    });
+    try {
+      await Promise.all(relays.map((relay) => once(relay, 'listening')));
+      const { address, password, server } = MAILBOX;
+      const envelope = [
+        '--user',
+        `${address}:${password}`,
+        '--mail-from',
+        address,
+        '--mail-rcpt',
+        'ada@elsewhere.example',
+      ];
+      const submit = [...CURL, ...envelope, '--upload-file', '-', `smtps://${server}/client.example`];
+      const answer = await run(submit, `From: ${address}\r\nSubject: Hello\r\n\r\nHello\r\n`);
+      return (await eventually(`the relayed mail (${answer})`, PATIENCE_MS, () => Promise.resolve(usedPort))).value;
+    } finally {
+      for (const relay of relays) relay.close();
+    }
+  });

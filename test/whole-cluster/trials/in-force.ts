@@ -6,7 +6,7 @@ import type { Trial } from './experiment.js';
 import { SMS } from '../cluster/layout.js';
 
 /** Returns what is wrong with the change. */
-async function tryChange(cluster: WholeCluster, { command, probe, wanted }: Change): Promise<string[]> {
+async function tryChange(cluster: WholeCluster, { command, probe, wanted, confirmation }: Change): Promise<string[]> {
   // SMPP allows only short passwords.
   const password = command.startsWith('sms ') ? SMS.password : PASSWORD;
   const apply = (): Promise<string> => cluster.cli(`${command} --wait`, `${password}\n`);
@@ -16,6 +16,7 @@ async function tryChange(cluster: WholeCluster, { command, probe, wanted }: Chan
   const before = await askServers();
   await apply();
   const after = await askServers();
+  if (confirmation !== undefined) await cluster.cli(confirmation);
   return [
     ...before.filter((answer) => wanted.test(answer)).map(() => `a client got ${String(wanted)} even before`),
     ...after.filter((answer) => !wanted.test(answer)).map((answer) => `a client got ${answer.slice(0, 700)}`),

@@ -11,7 +11,7 @@ import { outside } from '../cluster/cluster.js';
 import { MAILBOX, ROLE_ADDRESSES, SITE, VIRTUAL_IP, VISITOR_NETWORK } from '../cluster/layout.js';
 import { untilDispatched } from '../in-force/probes.js';
 import { type Experiment, type Trial, Violation } from './experiment.js';
-import { SITE_DIRECTORY } from './site-user.js';
+import { runInSite } from './site-user.js';
 
 const OUTAGE_MS = 60_000;
 /** Refuses a third of the connections of visitors, and all of IMAP clients, before they reach the cluster. */
@@ -83,12 +83,11 @@ async function damageData(experiment: Experiment): Promise<void> {
     clients.listAcknowledged('sms'),
   ];
   const writer = await cluster.findHolder('database-main');
-  const inSite = (command: string): Promise<string> => writer.run(`cd ${SITE_DIRECTORY} && ${command}`);
   const runSql = (sql: string): Promise<string> =>
     writer.run(`mariadb -S /var/lib/directorate-db/*/run/mysqld.sock ${SITE.name} -e "${sql}"`);
   await expectPage(`/file.php?key=${otherLine}`, 'done');
   await expectPage(`/row.php?key=${otherRow}`, 'done');
-  await inSite(`sed -i '/^${line}$/d' data/lines && sed -i 1p data/cron-runs && rm uploads/${upload}`);
+  await runInSite(writer, `sed -i '/^${line}$/d' data/lines && sed -i 1p data/cron-runs && rm uploads/${upload}`);
   await runSql(`DELETE FROM entry WHERE name = '${row}'`);
   await cluster.cli(`policies remove ${policy} --wait`);
   const copy = { to: '+447700900123', text, from: 'SHOP' };
@@ -108,7 +107,7 @@ async function damageData(experiment: Experiment): Promise<void> {
     ...doubled,
   ]);
   expectReported(experiment, await backups.backUpAfterFaults(), [RegExp(`backup lacks 2 .*${line}, ${row}`)]);
-  await inSite(`sed -i '/^${otherLine}$/d' data/lines && sed -i 1d data/cron-runs`);
+  await runInSite(writer, `sed -i '/^${otherLine}$/d' data/lines && sed -i 1d data/cron-runs`);
   await runSql(`DELETE FROM entry WHERE name = '${otherRow}'`);
 }
 
