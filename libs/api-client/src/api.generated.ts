@@ -13861,7 +13861,7 @@ export interface components {
             run: components["schemas"]["RollingRunView"] | null;
         };
         StartRollingRun: {
-            /** @description How long to wait for the connections of a node to end. Defaults to 600. */
+            /** @description How long to wait for the connections of a node to end. Defaults to 1200. */
             drainSeconds?: number;
             /** @description How long to wait for anything else, such as a node that boots or a replica that catches up. Defaults to 1200. */
             timeoutSeconds?: number;
@@ -13884,7 +13884,7 @@ export interface components {
             cutConnections?: boolean;
         };
         ResumeRollingRun: {
-            /** @description How long to wait for the connections of a node to end. Defaults to 600. */
+            /** @description How long to wait for the connections of a node to end. Defaults to 1200. */
             drainSeconds?: number;
             /** @description How long to wait for anything else, such as a node that boots or a replica that catches up. Defaults to 1200. */
             timeoutSeconds?: number;

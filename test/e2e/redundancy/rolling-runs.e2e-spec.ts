@@ -199,4 +199,19 @@ describe('a rolling upgrade', () => {
     expect([await alarms(), await inMaintenance()]).toEqual([[], []]);
     expect(await cli('upgrade --nodes node-1 --dry-run')).toContain(`node-1: It already has version ${VERSION}`);
   }, 240_000);
+
+  it("waits for the clients of the node's SMS gateway, but not for those of servers that keep running", async () => {
+    const configure = (line: string) => runCli(manager, stores, `--token ${admin.token ?? ''} ${line}`, 0);
+    await configure('nodes update node-2 --roles app-server,sms');
+    await configure('services add sms tcp/192.0.2.80:2775');
+    for (const name of ['node-1', 'node-2']) await configure(`servers add sms --node ${name}`);
+    two.node.more = { ...two.node.more, agentVersion: '0.3.0' };
+    director.connections.set('10.77.0.22', 3);
+    await eventually('the plan', 60_000, async () => /node-2 +agent +yes/.test(await cli('upgrade --dry-run')));
+    await start('upgrade', [two]);
+    await until(/node-2 draining: 3 connections/);
+    await configure('services remove sms');
+    await until(/node-2 (recovering|returning|done)/);
+    expect(orders).toEqual([`upgrade node-2 to ${VERSION}`]);
+  }, 240_000);
 });

@@ -1,7 +1,7 @@
 import type { Schemas } from '#libs/api-client';
 import { expect, expectEqual } from '../../../lab/src/checks/expect.js';
 import { publishPackages, readVersion } from '../../../lab/src/install/next-release.js';
-import { guideCommand } from '../../shared/guides.js';
+import { listCommands } from '../../shared/guides.js';
 import { compareStored } from '../checks/observations.js';
 import { expectPage, readStored } from '../clients/visitor.js';
 import { admitToBackupServer, BACKUP_PLACE, enableSftpBackups } from '../cluster/backup-server.js';
@@ -10,7 +10,7 @@ import { FORMER_RELEASE, SITE } from '../cluster/layout.js';
 import { enablePageCache, findNewestBackup, PAGE_TEXT } from '../cluster/site.js';
 import type { Experiment, Trial } from './experiment.js';
 import { expectNoFailedRequest } from './planned.js';
-import { SITE_DIRECTORY } from './site-user.js';
+import { runInSite } from './site-user.js';
 
 const SETTINGS = '/etc/default/directorate-agent';
 const RESTART_AGENT = 'systemctl restart directorate-agent';
@@ -44,6 +44,11 @@ async function backUpWithFormerRelease(cluster: WholeCluster): Promise<Backup> {
   return { name: await findNewestBackup(cluster, SITE.name), rows: (await readStored()).row };
 }
 
+async function followUpgradeGuide(cluster: WholeCluster): Promise<void> {
+  const commands = listCommands('upgrade.md').filter(({ section }) => section.startsWith(`Release ${FORMER_RELEASE}`));
+  for (const { command } of commands) await cluster.cli(command.split(' ').slice(1));
+}
+
 /** Follows "A node's own destination" in `backup-destinations.md`. */
 async function moveToClusterDestination(cluster: WholeCluster): Promise<void> {
   await enableSftpBackups(cluster);
@@ -55,7 +60,7 @@ async function moveToClusterDestination(cluster: WholeCluster): Promise<void> {
 
 async function restore({ cluster, clients }: Experiment, { name, rows }: Backup): Promise<void> {
   expect(compareStored((await readStored()).row, rows).lost.length > 0, 'No row was added after the backup.');
-  await (await cluster.findHolder('store-main')).run(`rm ${SITE_DIRECTORY}/html/index.html`);
+  await runInSite(cluster.servers[0], 'rm html/index.html');
   await until('the backup to be listed', () => findNewestBackup(cluster, SITE.name));
   await cluster.cli(`backups restore ${SITE.name} ${name} --wait 600`);
   await until('the restored page', () => expectPage('/index.html', PAGE_TEXT));
@@ -76,8 +81,7 @@ export const releaseUpgrade: Trial = {
     });
     await experiment.untilRecovered();
 
-    const command = guideCommand('maintenance.md', 'directorate rolling upgrade').split(' ').slice(1);
-    const impact = await experiment.observe('The rolling upgrade runs', () => cluster.cli(command));
+    const impact = await experiment.observe('The rolling upgrade runs', () => followUpgradeGuide(cluster));
     expectNoFailedRequest('The rolling upgrade', impact);
     cluster.cliProgram = CLI_PROGRAM;
     await expectVersion(cluster, await readVersion());

@@ -10,8 +10,9 @@ import { VirtualServiceRepository } from '../load-balancing/services/virtual-ser
 import { VirtualServicesService } from '../load-balancing/services/virtual-services.service.js';
 import type { Actor } from '../platform/actor/actor.js';
 import { rowsOf } from '../platform/database/rows-of.js';
-import { balances, freeName, servicesAt } from '../sites/core/site-services.js';
+import { freeName, servicesAt } from '../sites/core/site-services.js';
 import { readDnsService } from './dns-service.entity.js';
+import { balances } from '../fleet/machine-documents/virtual-service-key.js';
 
 /** The real servers of a virtual service with this tag follow the role `dns`. */
 const TAG = 'for:dns';

@@ -3,7 +3,7 @@ import { DNS_PORT } from '#libs/contracts';
 import { deriveRecords, describeSigningKey } from '#libs/dns';
 import { ObservationsService } from '../fleet/observations/observations.js';
 import { Transactor } from '../platform/database/transactor.js';
-import { balances, servicesAt } from '../sites/core/site-services.js';
+import { servicesAt } from '../sites/core/site-services.js';
 import { DNS_PROTOCOLS } from './dns-balancing.js';
 import { readDnsService } from './dns-service.entity.js';
 import type { DnsSecondaryView, DnsZoneStatusView } from './dns-zone.dto.js';
@@ -12,6 +12,7 @@ import { judgeZone, NameServers } from './name-servers.js';
 import { describeCopy, isLasting, SecondaryChecks } from './secondary-checks.js';
 import type { ServerCondition } from '../fleet/node-reports/combine-conditions.js';
 import { readDirectAddresses } from '../load-balancing/addresses/read-addresses.js';
+import { balances } from '../fleet/machine-documents/virtual-service-key.js';
 
 /** Reads whether resolvers get answers for a zone, and what its owner must enter at the registrar. */
 @Injectable()

@@ -19,10 +19,11 @@ import { VirtualServicesService } from '../load-balancing/services/virtual-servi
 import { MailServices } from '../mail/service/mail-services.service.js';
 import type { Actor } from '../platform/actor/actor.js';
 import { Transactor } from '../platform/database/transactor.js';
-import { balances, freeName, servicesAt, SiteServices } from '../sites/core/site-services.js';
+import { freeName, servicesAt, SiteServices } from '../sites/core/site-services.js';
 import { SitesService } from '../sites/core/sites.service.js';
 import { PANEL_TAG } from '../load-balancing/services/panel-service.js';
 import type { AddressAction } from './rules/verdict.js';
+import { balances } from '../fleet/machine-documents/virtual-service-key.js';
 
 const ANY = { kind: 'any' } as const;
 const TERMS = { dryRun: false } as const;

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { PROXY_PROTOCOL_PORTS, SFTP_PORT, SHELL_PORT, SMS_PORTS } from '#libs/contracts';
-import { HEALTH_PATH } from '#libs/sites';
+import { checksHealthPage } from '../fleet/machine-documents/maintenance-drains.js';
 import { PAIRING_TAG } from '../load-balancing/services/node-address-rules.js';
 import { ServiceConditions } from '../databases/status/service-conditions.js';
 import { readDnsService } from '../dns/dns-service.entity.js';
@@ -10,7 +10,7 @@ import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reade
 import { ObservationsService } from '../fleet/observations/observations.js';
 import { serverStatusIn } from '../fleet/observations/observed-status.js';
 import { Reports } from '../fleet/node-reports/reports.js';
-import { balances, SiteServices } from '../sites/core/site-services.js';
+import { SiteServices } from '../sites/core/site-services.js';
 import { readTrustedProxies } from '../sites/model/trusted-proxy.js';
 import { StoreEntity } from '../storage/model/store.entity.js';
 import { readAddressBook } from '../load-balancing/addresses/address-book.js';
@@ -27,6 +27,7 @@ import { RoleStatus } from '../redundancy/roles/status/role-status.js';
 import { roleViews } from '../redundancy/roles/status/role-views.js';
 import { voterViews } from '../redundancy/roles/status/voter-views.js';
 import { type Facts, type NodeFacts, type ServiceFacts } from './rules/facts.js';
+import { balances } from '../fleet/machine-documents/virtual-service-key.js';
 
 const WEB_PORTS = [80, 443];
 
@@ -117,7 +118,7 @@ export class FactsReader {
       const hasSites =
         addresses.some((address) => siteAddresses.has(address)) ||
         service.tags.includes(PAIRING_TAG) ||
-        service.health.checks.some((check) => 'target' in check && check.target === HEALTH_PATH);
+        checksHealthPage(service.health);
       const otherRole = service.tags.includes('for:dns') ? 'dns' : hasPort(Object.values(SMS_PORTS)) ? 'sms' : null;
       return {
         id: service.id,

@@ -11,7 +11,7 @@ import { readAddresses, readServiceAddresses } from '../load-balancing/addresses
 import { Clock } from '../platform/config/clock.js';
 import { Transactor } from '../platform/database/transactor.js';
 import { DnsChallenges } from '../dns/dns-challenges.js';
-import { balances, servicesAt } from '../sites/core/site-services.js';
+import { servicesAt } from '../sites/core/site-services.js';
 import { NODE_NOUNS, type Purpose, readAnsweringNodes } from './answering-nodes.js';
 import { type AuthoritySpec, splitList } from './authority.js';
 import { findMisdirection } from './mail-name-check.js';
@@ -19,6 +19,7 @@ import { readAddressBook } from '../load-balancing/addresses/address-book.js';
 import { readMailService, readPublicMailAddress } from '../mail/model/mail-service.entity.js';
 import { isInAnyNetwork } from '../sites/model/proxy-networks.js';
 import { readProxyNetworks } from '../sites/model/trusted-proxy.js';
+import { balances } from '../fleet/machine-documents/virtual-service-key.js';
 
 const DNS = { timeout: 3000, tries: 2 };
 const NAMES_AT_ONCE = 10;

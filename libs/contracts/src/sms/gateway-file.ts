@@ -1,9 +1,15 @@
 import { z } from 'zod';
 import { id, port } from '../values.js';
-import { smsSection } from './sms-configuration.js';
+import { type SmsSection, smsSection } from './sms-configuration.js';
 
 /** The default ports of a gateway. */
 export const SMS_PORTS = { http: 9180, https: 9443, smpp: 2775, smppTls: 3550 } as const;
+
+/** Lists the ports on which a gateway serves its clients. */
+export const listGatewayPorts = ({ accounts }: Pick<SmsSection, 'accounts'>): number[] => [
+  ...Object.values(SMS_PORTS),
+  ...accounts.flatMap(({ mailPort, httpPort }) => [mailPort ?? [], httpPort ?? []].flat()),
+];
 
 /** In this header of `/health`, a gateway gives the SHA-256 of its configuration file, once that is in force. */
 export const SMS_CONFIGURATION_HEADER = 'x-configuration';

@@ -105,7 +105,7 @@ function withTerms(command: Command): Command {
     .option(...WAIT)
     .option('--accept-outage', 'continue although the cluster cannot spare a node')
     .option('--manual', 'only prepare each node, and wait for you to reboot or upgrade it')
-    .option('--drain-timeout <time>', 'how long to wait for connections to end (default: 10m)', duration)
+    .option('--drain-timeout <time>', 'how long to wait for connections to end (default: 20m)', duration)
     .option('--cut-connections', 'continue when connections outlast the drain timeout')
     .option('--step-timeout <time>', 'how long to wait for anything else, such as a boot (default: 20m)', duration)
     .option('--settle <time>', 'how long a node must stay healthy before the next one (default: 15s)', duration);

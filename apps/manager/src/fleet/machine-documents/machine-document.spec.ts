@@ -4,6 +4,7 @@ import type { ForwardingMethod } from '#libs/domain';
 import type { ClusterView, ViewedMachine, ViewedVirtualService } from './cluster-view.js';
 import { asSent } from '../stored-documents/as-sent.js';
 import { buildMachineState, isSameDesire } from './machine-document.js';
+import { HEALTH_PATH } from '#libs/sites';
 
 const ID = (tail: string): string => '01JXYZ00000000000000000000'.slice(0, 26 - tail.length) + tail;
 
@@ -236,6 +237,25 @@ describe(buildMachineState.name, () => {
     const disabled = { ...server(nodeA, 'tunneling'), adminState: 'disabled' as const };
     const off = buildMachineState(director, { ...seen, virtualServices: [service([disabled])] }, 1);
     expect(off.director?.virtualServices[0]?.realServers[0]?.adminState).toBe('disabled');
+  });
+
+  it('drains an app server in maintenance firmly, unless that would move the clients of a graceful drain', () => {
+    const plain = service([server(nodeA, 'tunneling')]);
+    const persistent = {
+      ...plain,
+      config: { ...plain.config, persistence: { timeoutSeconds: 300, prefixLength: 32 } },
+    };
+    const sites = { ...persistent, health: { ...plain.health, checks: [{ kind: 'http', target: HEALTH_PATH }] } };
+    const drained = { ...sites, realServers: [{ ...server(nodeB, 'tunneling'), adminState: 'drain' }] };
+    const modesOf = (...services: unknown[]) => {
+      const machines = [director, { ...nodeA, isInMaintenance: true }, nodeB];
+      const seen = view({ machines, virtualServices: services as ClusterView['virtualServices'] });
+      const built = buildMachineState({ ...director, messages: MESSAGES_VERSION }, seen, 1).director?.virtualServices;
+      return built?.map(({ realServers }) => realServers[0]?.drainMode);
+    };
+    expect(modesOf(sites, plain)).toEqual(['firm', 'graceful']);
+    expect(modesOf(sites, persistent)).toEqual(['graceful', 'graceful']);
+    expect(modesOf(sites, drained)).toEqual(['graceful', 'graceful']);
   });
 
   it('lists the messages that the manager reads only for an agent that supports the field', () => {

@@ -20,6 +20,7 @@ import { Preparations } from './real-server-preparations.js';
 import { servingDirectorsFor } from './serving-directors.js';
 import { isolateDocument } from '../rehearsal/isolate-document.js';
 import { findProvider, markRoutedAddresses } from './routed-addresses.js';
+import { withMaintenanceDrains } from './maintenance-drains.js';
 
 function addressesOf(machine: ViewedMachine, view: ClusterView): MachineAddress[] {
   const virtualIps = view.virtualIps
@@ -46,12 +47,14 @@ function addressesOf(machine: ViewedMachine, view: ClusterView): MachineAddress[
   return [...virtualIps.map(carried('virtual-ip')), ...quorumIp.map(carried('quorum-ip'))];
 }
 
-/** A node in maintenance has all its real servers drained. Disabled servers stay disabled. */
 function directedServices(director: ViewedMachine, view: ClusterView): DirectorVirtualService[] {
   const nodes = new Map(view.machines.map((machine) => [machine.id, machine]));
+  const own = view.virtualServices.filter(
+    ({ isEnabled, directorIds }) => isEnabled && (directorIds === null || directorIds.includes(director.id)),
+  );
+  const inMaintenance = new Set(view.machines.filter(({ isInMaintenance }) => isInMaintenance).map(({ id }) => id));
   return (
-    view.virtualServices
-      .filter(({ isEnabled, directorIds }) => isEnabled && (directorIds === null || directorIds.includes(director.id)))
+    withMaintenanceDrains(own, inMaintenance)
       // Omit services that need packet marking if the director's agent is too old for that. Such an agent could not
       // balance these services, and would reject the whole document because of them.
       .filter(({ packets }) => packets === undefined || director.messages >= 2)
@@ -65,14 +68,11 @@ function directedServices(director: ViewedMachine, view: ClusterView): DirectorV
         ...(awaited === undefined ? {} : { awaited }),
         realServers: realServers.map((server) => {
           const node = server.nodeId === null ? undefined : nodes.get(server.nodeId);
-          const drains = server.adminState === 'enabled' && node?.isInMaintenance === true;
-          const adminState = drains ? ('drain' as const) : server.adminState;
           const { checkPath, ...asBefore } = server;
           const isPathKnown = checkPath !== undefined && director.messages >= 2;
           return {
             ...asBefore,
             ...(isPathKnown ? { checkPath } : {}),
-            adminState,
             agent: node === undefined ? null : agentOf(node, server.address),
           };
         }),

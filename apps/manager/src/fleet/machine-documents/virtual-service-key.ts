@@ -51,3 +51,12 @@ export function namedService(row: NameColumns): NamedService & { readonly packet
   const packets = packetsOf(row);
   return { key: keyOf(row), ...(packets === undefined ? {} : { packets }) };
 }
+
+/** Whether the virtual service handles this port. */
+export function balances(service: NameColumns, port: number, wanted: 'tcp' | 'udp' = 'tcp'): boolean {
+  const packets = packetsOf(service);
+  if (packets !== undefined)
+    return packets.ports.some(({ protocol, from, to }) => protocol === wanted && from <= port && port <= to);
+  const key = keyOf(service);
+  return key.kind === 'address' && key.protocol === wanted && (key.port === port || key.port === 0);
+}

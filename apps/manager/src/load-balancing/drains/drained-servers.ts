@@ -9,6 +9,8 @@ export interface DrainableServer {
   readonly virtualServiceId: string;
   readonly nodeId: string | null;
   readonly name: string;
+  /** 0 if the server gets each packet on its original port. */
+  readonly port: number;
   readonly adminState: AdminState;
   readonly weight: number;
   readonly upperThreshold: number;
@@ -21,7 +23,7 @@ export interface DrainableServer {
 }
 
 const ENDPOINT = `CASE WHEN strpos(r.address, ':') > 0 THEN '[' || r.address || ']:' ELSE r.address || ':' END || r.port`;
-const SERVERS = `SELECT r.id, r.virtual_service_id AS "virtualServiceId", r.node_id AS "nodeId",
+const SERVERS = `SELECT r.id, r.virtual_service_id AS "virtualServiceId", r.node_id AS "nodeId", r.port,
     v.name || ' on ' || ${ENDPOINT} AS name, r.admin_state AS "adminState", r.weight, r.upper_threshold AS "upperThreshold",
     v.name AS "serviceName", v.protocol, coalesce((v.pool->'quorum'->>'weight')::int, 0) AS "quorumWeight",
     coalesce((v.pool->'slowStart'->>'seconds')::int, 0) AS "slowStartSeconds"

@@ -13,7 +13,7 @@ import {
   SFTP_PORT,
   SHELL_PORT,
   SMS_PEER_PORT,
-  SMS_PORTS,
+  listGatewayPorts,
   type SyncDaemon,
   type TrafficRule,
 } from '#libs/contracts';
@@ -101,8 +101,5 @@ function* listPublicRules(sections: DocumentSections): Generator<TrafficRule> {
   if (uploads?.ftps) yield forAnyone('FTPS', [FTPS_PORT, FTPS_PASSIVE_PORTS]);
   if (dns) yield* [forAnyone('DNS', [DNS_PORT]), forAnyone('DNS', [DNS_PORT], 'udp')];
   if (mail) yield forAnyone('Mail', Object.values(MAIL_PORTS));
-  if (sms) {
-    const ofAccounts = sms.accounts.flatMap(({ mailPort, httpPort }) => [mailPort ?? [], httpPort ?? []].flat());
-    yield forAnyone('SMS gateway', [...Object.values(SMS_PORTS), ...ofAccounts]);
-  }
+  if (sms) yield forAnyone('SMS gateway', listGatewayPorts(sms));
 }

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { Clock } from '../../platform/config/clock.js';
 import type { AwaitedAddress } from '../../load-balancing/drains/awaited-addresses.js';
-import { NodeProgress } from '../../load-balancing/drains/node-progress.js';
+import { type DrainScope, NodeProgress } from '../../load-balancing/drains/node-progress.js';
 import { MachineStateRepository } from '../../fleet/machine-documents/machine-state.repository.js';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
@@ -42,7 +42,7 @@ export class MaintenanceReadiness {
   ) {}
 
   async assess(nodeId: string): Promise<ReadinessView> {
-    const { servers, direction, heldRoles, forecast, awaited } = await this.observe(nodeId);
+    const { servers, direction, heldRoles, forecast, awaited } = await this.observe(nodeId, 'all');
     const drained = decideReadiness(servers, direction, heldRoles);
     return { ...applyForecast(drained, withAwaited(forecast, awaited)), consequences: forecast.consequences };
   }
@@ -51,8 +51,12 @@ export class MaintenanceReadiness {
    * Judges only the drain, for callers that judge the losses themselves. `mayStay` selects the roles and virtual IPs that
    * need not leave the node if they have nowhere to go.
    */
-  async assessDrain(nodeId: string, mayStay: (loss: ConsequenceView) => boolean): Promise<Readiness> {
-    const { servers, direction, heldRoles, forecast, awaited } = await this.observe(nodeId);
+  async assessDrain(
+    nodeId: string,
+    scope: DrainScope,
+    mayStay: (loss: ConsequenceView) => boolean,
+  ): Promise<Readiness> {
+    const { servers, direction, heldRoles, forecast, awaited } = await this.observe(nodeId, scope);
     const staying = forecast.stranded.filter(mayStay);
     const keepsVirtualIps = direction?.others === 0 || staying.some(({ kind }) => kind === 'virtual-ip');
     const leavingRoles = heldRoles.filter((role) => !staying.some(({ name }) => name === role));
@@ -63,8 +67,8 @@ export class MaintenanceReadiness {
     return applyForecast(drained, { ...withAwaited(forecast, needed), consequences: [], hazards: [] });
   }
 
-  private async observe(nodeId: string): Promise<Observed> {
-    const servers = await this.progress.measure(nodeId);
+  private async observe(nodeId: string, scope: DrainScope): Promise<Observed> {
+    const servers = await this.progress.measure(nodeId, scope);
     const machine = await this.machines.get(nodeId);
     const forecast = await this.forecasts.predict(this.transactor.reader, nodeId);
     // The forecast also knows of a holder that has stopped reporting; the node itself also knows of a role it is stopping.

@@ -47,6 +47,8 @@ export class RunMaintenance {
   measureDrain(kind: RunKind, { nodeId, outages }: Step): Promise<Readiness> {
     return this.readiness.assessDrain(
       nodeId,
+      // The other servers keep running during an upgrade, and one with regular visitors would never be empty.
+      kind === 'upgrade' ? 'sms-gateway' : 'all',
       (loss) => !isLostIn(kind, loss) || outages.some(({ key }) => key === lossKey(loss)),
     );
   }

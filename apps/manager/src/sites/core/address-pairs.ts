@@ -11,7 +11,8 @@ import type { Actor } from '../../platform/actor/actor.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { SiteEntity } from '../model/site.entity.js';
-import { balances, servicesAt, SiteServices } from './site-services.js';
+import { servicesAt, SiteServices } from './site-services.js';
+import { balances } from '../../fleet/machine-documents/virtual-service-key.js';
 
 const isUsableIpv6 = (address: string): boolean => familyOf(address) === 'ipv6' && unusableBecause(address) === null;
 

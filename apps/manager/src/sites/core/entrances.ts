@@ -13,7 +13,8 @@ import { ObservationsService } from '../../fleet/observations/observations.js';
 import { readNodeAddresses } from '../../load-balancing/addresses/read-addresses.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import { balances, servicesAt } from './site-services.js';
+import { servicesAt } from './site-services.js';
+import { balances } from '../../fleet/machine-documents/virtual-service-key.js';
 
 /** How clients get from a port of an address to the nodes: through a virtual service, or directly to the address's owner. */
 export interface Entrance extends Working, Spare {

@@ -12,9 +12,10 @@ import { chooseMethod, MachineDirectory } from '../../fleet/machines/machine-dir
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
-import { balances, servicesAt, SiteServices } from './site-services.js';
+import { servicesAt, SiteServices } from './site-services.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 import { readDirectAddresses } from '../../load-balancing/addresses/read-addresses.js';
+import { balances } from '../../fleet/machine-documents/virtual-service-key.js';
 
 const INTERVAL_MS = 10_000;
 const SITE_PORTS = [80, 443];

@@ -1,7 +1,8 @@
 import type { EntityManager } from 'typeorm';
 import { readDirectAddresses, readNodeAddresses } from '../../load-balancing/addresses/read-addresses.js';
-import { balances, servicesAt } from './site-services.js';
+import { servicesAt } from './site-services.js';
 import type { SiteNodeAddress } from './site-status.js';
+import { balances } from '../../fleet/machine-documents/virtual-service-key.js';
 
 /** Reads the node addresses, and how visitors get from each one to an app server. */
 export async function readSiteNodeAddresses(tx: EntityManager): Promise<SiteNodeAddress[]> {

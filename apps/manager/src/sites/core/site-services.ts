@@ -4,7 +4,7 @@ import { HEALTH_PATH } from '#libs/sites';
 import type { EntityManager } from 'typeorm';
 import type { ChangeTerms } from '../../changes/change.js';
 import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
-import { keyOf, packetsOf } from '../../fleet/machine-documents/virtual-service-key.js';
+import { balances } from '../../fleet/machine-documents/virtual-service-key.js';
 import { readAddresses, readDirectAddresses } from '../../load-balancing/addresses/read-addresses.js';
 import { expandTemplate } from '../../load-balancing/services/templates/expand-template.js';
 import type { TemplateName } from '../../load-balancing/services/templates/service-templates.js';
@@ -14,6 +14,7 @@ import type { Actor } from '../../platform/actor/actor.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
+import { checksHealthPage } from '../../fleet/machine-documents/maintenance-drains.js';
 
 /** A virtual IP with sites. */
 export interface SitePlace {
@@ -126,22 +127,12 @@ export async function freeName(tx: EntityManager, template: string, virtualIp: s
   }
 }
 
-/** Whether the virtual service handles this port. */
-export function balances(service: VirtualServiceEntity, port: number, wanted: 'tcp' | 'udp' = 'tcp'): boolean {
-  const packets = packetsOf(service);
-  if (packets !== undefined)
-    return packets.ports.some(({ protocol, from, to }) => protocol === wanted && from <= port && port <= to);
-  const key = keyOf(service);
-  return key.kind === 'address' && key.protocol === wanted && (key.port === port || key.port === 0);
-}
-
 /**
  * Warns if a service does not check the agent's health page. nginx answers from its cache while a store hangs, so only
  * that page reveals the hang.
  */
 function warnIfHangUndetected({ name, health }: VirtualServiceEntity): string[] {
-  const isSeeing = health.checks.some((check) => 'target' in check && check.target === HEALTH_PATH);
-  return isSeeing
+  return checksHealthPage(health)
     ? []
     : [
         `The virtual service ${name} cannot detect a store that hangs. Add an HTTP health check for ${HEALTH_PATH} to it.`,

@@ -9,9 +9,10 @@ import { VirtualServiceRepository } from '../../load-balancing/services/virtual-
 import { VirtualServicesService } from '../../load-balancing/services/virtual-services.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
-import { balances, freeName, type FurtherServices, servicesAt } from '../core/site-services.js';
+import { freeName, type FurtherServices, servicesAt } from '../core/site-services.js';
 import { ACCOUNTS_IN_USE } from './upload-account.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
+import { balances } from '../../fleet/machine-documents/virtual-service-key.js';
 
 export const UPLOAD_PORTS: Readonly<Record<UploadProtocol, number>> = {
   sftp: SFTP_PORT,

@@ -15,7 +15,7 @@ class RollingRunOptions {
   @IsBoolean()
   manual?: boolean;
 
-  /** How long to wait for the connections of a node to end. Defaults to 600. */
+  /** How long to wait for the connections of a node to end. Defaults to 1200. */
   @Optional()
   @Between(0, 86_400, SECONDS)
   drainSeconds?: number;

@@ -80,9 +80,9 @@ describe('before the command', () => {
   });
 
   it('cuts lasting connections only on request, and never gives up on a role', () => {
-    const step = { phase: 'draining', since: ago(600).toISOString() } as const;
+    const step = { phase: 'draining', since: ago(1200).toISOString() } as const;
     const drain = { stage: 'emptying', reason: '2 connections are established.' } as const;
-    const run = { terms: { ...DEFAULT_TERMS, cutConnections: true } };
+    const run = { terms: { ...DEFAULT_TERMS, cutConnections: true, timeoutSeconds: 3600 } };
     expect(decide(step, { drain }).action).toEqual({ kind: 'end-maintenance' });
     expect(failureOf(decide(step, { drain }))).toMatch(/2 connections.*cutConnections=true/);
     expect(decide(step, { drain, run }).action).toEqual({ kind: 'order' });

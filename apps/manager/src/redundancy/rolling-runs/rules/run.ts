@@ -33,7 +33,8 @@ export interface RunTerms {
 
 export const DEFAULT_TERMS: RunTerms = {
   manual: false,
-  drainSeconds: 600,
+  // A director counts a connection whose end it has not seen for 15 minutes.
+  drainSeconds: 1200,
   cutConnections: false,
   timeoutSeconds: 1200,
   settleSeconds: 15,
