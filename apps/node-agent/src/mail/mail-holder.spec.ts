@@ -4,6 +4,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { MailPlan } from '#libs/mail';
 import { FakeClock } from '../testing/fake-clock.js';
 import { MailHolder, type MailHolderParts } from './mail-holder.js';
+import type { EffectSink } from '../machine-state/pending-effects.js';
 
 const PLAN = { service: { address: '192.0.2.8', store: { name: 'main' }, hostName: 'mail.example' } } as MailPlan;
 
@@ -21,10 +22,12 @@ async function createHolder() {
   onTestFinished(() => rm(run, { recursive: true }));
   const succeed = () => Promise.resolve(null);
   const reload = vi.fn(succeed);
+  const isAnswering = vi.fn(() => Promise.resolve(true));
   const clock = new SteppedClock();
   const holder = new MailHolder({
     servers: {
       reload,
+      isAnswering,
       serve: succeed,
       stopServing: succeed,
       isRunning: succeed,
@@ -37,10 +40,24 @@ async function createHolder() {
     clock,
   } as unknown as MailHolderParts);
   await holder.serve(PLAN);
-  return { holder, clock, reload };
+  return { holder, clock, reload, isAnswering };
 }
 
 describe(MailHolder.name, () => {
+  it('counts a new host name as in force only when the restarted programs answer', async () => {
+    const { holder, isAnswering } = await createHolder();
+    const effects = { expect: vi.fn<EffectSink['expect']>() };
+    const isInForce = () => effects.expect.mock.calls[0]?.[1](new AbortController().signal);
+    holder.expectRestartFor(PLAN.service, effects);
+    expect(effects.expect).not.toHaveBeenCalled();
+    const service = { ...PLAN.service, hostName: 'mx.example' };
+    holder.expectRestartFor(service, effects);
+    expect(await isInForce()).toBe(false);
+    await holder.serve({ ...PLAN, service });
+    isAnswering.mockResolvedValueOnce(false);
+    expect([await isInForce(), await isInForce()]).toEqual([false, true]);
+  });
+
   it('reloads Dovecot once after the clock was set back', async () => {
     const { holder, clock, reload } = await createHolder();
     clock.errorMs = -40_000;

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { listListenAddresses, type MailPlaces, type MailPlan } from '#libs/mail';
+import type { EffectSink } from '../machine-state/pending-effects.js';
 import type { Clock } from '../shared/clock.js';
 import { replaceFile } from '../shared/run-files.js';
 import { findFullSites } from './free-space.js';
@@ -23,6 +24,10 @@ const MEASURE_MS = 15 * 60_000;
 /** Smaller steps cause no reload of Dovecot, because its wait is then as short as the reload. */
 const TOLERATED_CLOCK_STEP_MS = 3000;
 
+/** The programs cannot change their address, their queue or the host name in their lock files while they run. */
+const placementOf = (service: MailPlan['service']): string =>
+  `${listListenAddresses(service).join()} ${service.store.name} ${service.hostName}`;
+
 export interface MailHolderParts {
   readonly servers: MailServers;
   readonly queue: MailQueue;
@@ -40,6 +45,8 @@ export class MailHolder {
   isQueueFull = false;
   /** The names of the sites whose mail must be refused, because it would pile up in the queue that all sites share. */
   fullSites: readonly string[] = [];
+  /** What the programs were started with. Null on a standby. */
+  private placement: string | null = null;
   private flushesAtMs: number[] = [];
   private unlocksAtMs: number[] = [];
   private countAtMs = 0;
@@ -72,24 +79,31 @@ export class MailHolder {
   async deactivate(): Promise<void> {
     [this.isActive, this.isQueueFull, this.queuedCount, this.countAtMs] = [false, false, null, 0];
     this.fullSites = [];
+    this.placement = null;
     this.clockOffsetMs = null;
     await this.parts.servers.stopServing();
   }
 
-  /** The programs cannot change their address, their queue or the host name in their lock files while they run. */
+  /** Makes the answer to the manager wait if the next call of `serve` has to restart the programs for these settings. */
+  expectRestartFor(service: MailPlan['service'], effects: EffectSink): void {
+    const [{ servers }, wanted] = [this.parts, placementOf(service)];
+    if (this.placement === null || this.placement === wanted) return;
+    effects.expect('The mail servers have not restarted yet.', async () => {
+      if (this.placement !== wanted) return this.placement === null;
+      return (await servers.isAnswering('dovecot')) && servers.isAnswering('postfix');
+    });
+  }
+
   private async keepRunning(service: MailPlan['service']): Promise<string | null> {
-    const { store, hostName } = service;
     const { servers, queue, places } = this.parts;
-    const [record, placement] = [
-      `${places.run}/placement`,
-      `${listListenAddresses(service).join()} ${store.name} ${hostName}`,
-    ];
+    const [record, placement] = [`${places.run}/placement`, placementOf(service)];
     const isSame = (await readFile(record, 'utf8').catch(() => null)) === placement;
     if (!isSame || (!this.isActive && !(await servers.isRunning('postfix')))) {
       await servers.stopServing();
       await queue.attach(service);
       await replaceFile(record, placement);
     }
+    this.placement = placement;
     return servers.serve(service);
   }
 

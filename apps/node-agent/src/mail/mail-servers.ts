@@ -73,6 +73,10 @@ export class MailServers {
     return this.daemons[program].isRunning();
   }
 
+  isAnswering(program: MailProgram): Promise<boolean> {
+    return this.daemons[program].isAnswering();
+  }
+
   async waitForAnswer(program: MailProgram, signal: AbortSignal): Promise<void> {
     const daemon = this.daemons[program];
     const isAnswering = (): Promise<boolean> => (signal.throwIfAborted(), daemon.isAnswering());

@@ -145,7 +145,10 @@ export class MailPart implements MachinePart {
     if (section === undefined) return { aim, steps: failures.length === 0 ? await this.remove() : [], failures };
     const steps: string[] = [];
     try {
-      if (await this.configuration.apply(section, served, faults)) steps.push('update the mail configuration');
+      if (await this.configuration.apply(section, served, faults)) {
+        steps.push('update the mail configuration');
+        if (this.options.effects) this.holder.expectRestartFor(this.requirePlan().service, this.options.effects);
+      }
       this.fault =
         (await this.servers.setFiltering(true)) ??
         (await this.options.findPortConflict()) ??
