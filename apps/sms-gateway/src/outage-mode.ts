@@ -188,8 +188,8 @@ export class OutageMode {
           now().section.settings,
         );
         // Refuse instead of queueing, so that the watchdog on another node steps in.
-        if (now().router.choose(message, links.all).linkId === null)
-          throw new Error('no SMS link works for this number');
+        const working = new Map([...links.all].filter(([, { trouble }]) => trouble === null));
+        if (now().router.choose(message, working).linkId === null) throw new Error('no SMS link works for this number');
         return dispatcher.accept(message);
       }
     }

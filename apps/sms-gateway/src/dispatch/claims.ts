@@ -1,5 +1,5 @@
 import type { ClaimedMessage } from '#libs/contracts';
-import type { SmsRouter } from '#libs/sms';
+import { type SmsRouter, takesMessages } from '#libs/sms';
 import type { JournalClient } from '../journal/journal-client.js';
 import type { GatewayLink } from '../links/gateway-link.js';
 import type { LinkSet } from '../links/link-set.js';
@@ -208,6 +208,6 @@ export class Claims {
    */
   private findLinkToResume({ progress, attempts }: ClaimedMessage): string | null {
     if (!progress || attempts > progress.partIds.length + ATTEMPTS_TO_RESUME) return null;
-    return this.options.links.all.get(progress.linkId)?.trouble === null ? progress.linkId : null;
+    return takesMessages(this.options.links.all.get(progress.linkId)) ? progress.linkId : null;
   }
 }

@@ -1,5 +1,5 @@
 import { SMS_CLASSES, type SmsClass } from '#libs/contracts';
-import type { SmsRouter } from '#libs/sms';
+import { type SmsRouter, takesMessages } from '#libs/sms';
 import type { GatewayLink } from '../links/gateway-link.js';
 import type { Outlet } from '../links/transport.js';
 import { applyOutcome, beginAttempt, type SpoolEntry } from './spool-entry.js';
@@ -79,7 +79,7 @@ export class SpoolSender {
     const { links, router } = this.options;
     // The rest of a long text follows its first parts, and a reply leaves through the link on which the keyword came.
     const preferred = entry.progress?.linkId ?? (entry.via === 'keyword' ? entry.linkId : null);
-    if (links.get(preferred ?? '')?.trouble === null) return { linkId: preferred, routeId: entry.routeId };
+    if (takesMessages(links.get(preferred ?? ''))) return { linkId: preferred, routeId: entry.routeId };
     const { linkId, route } = router().choose({ ...entry, avoidLinkId: entry.linkId }, links);
     return { linkId, routeId: route?.id ?? null };
   }

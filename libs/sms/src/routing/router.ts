@@ -52,7 +52,8 @@ const ATTEMPTS_ON_A_ROUTE = 3;
 
 type Part = Pick<SmsSection, 'routes' | 'links'>;
 
-const takesMessages = (state: LinkState | undefined): boolean => state?.trouble === null || state?.isMoving === true;
+export const takesMessages = (state: LinkState | undefined): boolean =>
+  state?.trouble === null || state?.isMoving === true;
 
 /** Routes messages: chooses the first route that matches and has a working link. */
 export class SmsRouter {
