@@ -53,7 +53,8 @@ export const files = {
     replaceExisting: 'Replace existing files',
     removeWhy: 'Directories are deleted with their contents. Only a backup can bring them back.',
     modeTitle: (names: readonly string[]) => `Permissions of ${named(names)}`,
-    modeHelp: 'Usual values are 644 for files, 755 for directories, and 600 for files that only your scripts read.',
+    modeHelp:
+      'Usual values are 644 for files, 755 for directories, and 600 for files that only your scripts read. With Apache, visitors can read those too.',
     modeOf: ['You and your scripts', 'Group', 'Others, and the web server'],
     rights: ['Read', 'Write', 'Run or enter'],
     recursive: 'Apply to all contents',
