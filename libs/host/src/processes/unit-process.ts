@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { type BackgroundProcess, statOf } from '../processes/background-processes.js';
+import { type BackgroundProcess, statOf } from './background-processes.js';
 
 /** Returns the oldest process of a system service, or null if it has none. It starts no program, so it may be polled. */
 export async function findUnitProcess(
