@@ -153,7 +153,7 @@ export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
   'real-server': [
     { command: `services add second ${OTHER_IP} --template sms-http --create-address` },
     change('servers add second --node server-2', balancedPort(9180, OTHER_IP), status(200)),
-    // While the director has the address, its own gateway answers there.
+    // A request cannot show this removal, because the director keeps the address and its own SMS gateway answers.
     change('services remove second', onServer(`ipvsadm --save -n | grep -c ${OTHER_IP} || true`), /^0/),
     change(`addresses remove ${OTHER_IP}`, balancedPort(9180, OTHER_IP), FAILURE),
   ],

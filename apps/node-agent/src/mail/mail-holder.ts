@@ -24,7 +24,7 @@ const MEASURE_MS = 15 * 60_000;
 /** Smaller steps cause no reload of Dovecot, because its wait is then as short as the reload. */
 const TOLERATED_CLOCK_STEP_MS = 3000;
 
-/** The programs cannot change their address, their queue or the host name in their lock files while they run. */
+/** Postfix and Dovecot must restart if one of these changes: their addresses, the queue's store or the host name. */
 const placementOf = (service: MailPlan['service']): string =>
   `${listListenAddresses(service).join()} ${service.store.name} ${service.hostName}`;
 

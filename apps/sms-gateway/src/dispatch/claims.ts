@@ -150,7 +150,7 @@ export class Claims {
     this.needsRouting = false;
     const nowMs = performance.now();
     const troubled = [...links.all.values()]
-      .filter(({ id, trouble, isMoving }) => trouble !== null && !isMoving && nowMs >= (this.stuckUntilMs.get(id) ?? 0))
+      .filter((link) => !takesMessages(link) && nowMs >= (this.stuckUntilMs.get(link.id) ?? 0))
       .map(({ id }) => id);
     const { messages } = await journal.request('claim', { links: [], unrouted: UNROUTED, troubled });
     const moved = new Set(messages.filter((message) => this.route(message)).map(({ linkId }) => linkId));

@@ -83,7 +83,7 @@ export class GatewayLink implements LinkState {
     return performance.now() - this.workedAtMs <= MOVE_MS && this.awaitsFirstBind;
   }
 
-  /** True until a gateway has taken the link, and its first attempt to connect has ended. */
+  /** True while no gateway holds the link, or its new holder is still making the first attempt to connect. */
   private get awaitsFirstBind(): boolean {
     if (this.trouble === null || this.isShared) return false;
     const holder = this.transport ?? this.elsewhere;
@@ -152,7 +152,7 @@ export class GatewayLink implements LinkState {
     this.releaseSlots();
   }
 
-  /** Call this before the link's holder may change. */
+  /** Remembers when the link last worked, from which `isMoving` counts. Call this before its holder may change. */
   noteIfWorking(): void {
     if (this.trouble === null) this.workedAtMs = performance.now();
   }

@@ -82,7 +82,7 @@ sub perform_pack {
   my @names = map { '.' . substr $_, length $base } @sources;
   my @options = (@format, '--exclude', '.directorate-unfinished-*', '-C', $base);
   run_writer(shown($archive), 'Nothing was packed', $BSDTAR, '-cf', "$work/archive", @options, @names);
-  # An archive of a site holds its passwords, so nginx cannot read it until the owner changes its mode.
+  # An archive of a site holds its passwords. This mode keeps nginx from serving it, but not the site's Apache.
   chmod 0600, "$work/archive";
   assert_written($work, shown($archive));
   place_new("$work/archive", $archive);
