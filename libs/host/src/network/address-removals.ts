@@ -1,6 +1,7 @@
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import { canonicalAddress } from '#libs/domain';
 import ipaddr from 'ipaddr.js';
+import { listUnitPids } from '../processes/unit-process.js';
 import { loadLibc } from '../sockets/libc.js';
 import { NETLINK_ROUTE, NetlinkSocket } from '../sockets/netlink-socket.js';
 import { decodeAddressMessages, IFA, IS_LITTLE_ENDIAN, RTM_DELADDR } from './address-messages.js';
@@ -67,9 +68,8 @@ export class AddressRemovals {
 }
 
 async function listOpenFiles(unit: string): Promise<string[]> {
-  const pids = await readFile(`/sys/fs/cgroup/system.slice/${unit}/cgroup.procs`, 'utf8').catch(() => '');
   const files: string[] = [];
-  for (const pid of pids.split('\n').filter(Boolean)) {
+  for (const pid of await listUnitPids(unit)) {
     for (const fd of await readdir(`/proc/${pid}/fd`).catch(() => []))
       files.push(await readlink(`/proc/${pid}/fd/${fd}`).catch(() => ''));
   }

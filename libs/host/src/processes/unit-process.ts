@@ -1,14 +1,16 @@
 import { readFile } from 'node:fs/promises';
 import { type BackgroundProcess, statOf } from './background-processes.js';
 
-/** Returns the oldest process of a system service, or null if it has none. It starts no program, so it may be polled. */
-export async function findUnitProcess(
-  unit: string,
-  sliceDir = '/sys/fs/cgroup/system.slice',
-): Promise<BackgroundProcess | null> {
+/** Lists the processes of a system service. It starts no program, so it may be polled. */
+export async function listUnitPids(unit: string, sliceDir = '/sys/fs/cgroup/system.slice'): Promise<number[]> {
   const members = await readFile(`${sliceDir}/${unit}/cgroup.procs`, 'utf8').catch(() => '');
+  return (members.match(/\d+/g) ?? []).map(Number);
+}
+
+/** Returns the oldest process of a system service, or null if it has none. */
+export async function findUnitProcess(unit: string, sliceDir?: string): Promise<BackgroundProcess | null> {
   const processes: BackgroundProcess[] = [];
-  for (const pid of (members.match(/\d+/g) ?? []).map(Number)) {
+  for (const pid of await listUnitPids(unit, sliceDir)) {
     const stat = await statOf(pid);
     if (stat !== null) processes.push({ pid, startTime: stat.startTime });
   }

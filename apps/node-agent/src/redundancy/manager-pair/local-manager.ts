@@ -3,7 +3,6 @@ import { createWriteStream } from 'node:fs';
 import { rename, rm } from 'node:fs/promises';
 import { get, type IncomingMessage } from 'node:http';
 import { get as getByTls } from 'node:https';
-import { connect } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { z } from 'zod';
@@ -19,6 +18,7 @@ import {
 import { DomainError } from '#libs/errors';
 import { writeWhole } from '#libs/host';
 import { dumpWholeDatabase, ownerOf, parseSettings, readIfThere } from '#libs/installation';
+import { pingQueue } from './queue-watch.js';
 
 const readiness = z.object({
   status: z.string(),
@@ -96,18 +96,7 @@ export class LocalManager {
   /** Whether the manager's Redis responds. A standby manager does not connect to it, and so cannot report this. */
   async isQueueAnswering(): Promise<boolean> {
     const { path } = (await this.config()).redis;
-    if (!path) return true;
-    const socket = connect(path).on('error', () => undefined);
-    try {
-      socket.write('PING\r\n');
-      // Any reply counts, also one that asks for the password.
-      await once(socket, 'data', { signal: AbortSignal.timeout(ANSWER_MS) });
-      return true;
-    } catch {
-      return false;
-    } finally {
-      socket.destroy();
-    }
+    return !path || (await pingQueue(path, AbortSignal.timeout(ANSWER_MS))) === 'answered';
   }
 
   /** Returns null if the manager does not answer. */

@@ -1,7 +1,12 @@
+import { connect } from 'node:net';
 import { findUnitProcess } from '#libs/host';
 import { HangWatch } from '../../daemons/hang-watch.js';
-import { askSocket, CHEAP_RESTART, type Probe } from '../../daemons/probe.js';
+import { CHEAP_RESTART, converse, type Probe, type ProbeResult } from '../../daemons/probe.js';
 import type { Clock } from '../../shared/clock.js';
+
+/** Sends PING to the Redis at a Unix socket. Any reply counts, also one that asks for the password. */
+export const pingQueue = (path: string, timeout: AbortSignal): Promise<ProbeResult> =>
+  converse(connect(path), { request: 'PING\r\n', expected: /./ }, timeout);
 
 /** Kills the Redis of this node's manager if it hangs, also without a pair. systemd then starts it again. */
 export class QueueWatch {
@@ -12,10 +17,10 @@ export class QueueWatch {
     clock: Clock,
     private readonly sliceDir?: string,
   ) {
-    const ask: Probe['ask'] = async (timeout, process) => {
+    const ask: Probe['ask'] = async (timeout) => {
       const path = await readSocketPath();
-      // Without a socket, the manager uses another Redis. Any reply counts, also one that asks for the password.
-      return path ? askSocket({ path }, { request: 'PING\r\n' })(timeout, process) : 'excused';
+      // Without a socket, the manager uses another Redis.
+      return path ? pingQueue(path, timeout) : 'excused';
     };
     this.watch = new HangWatch({ ...CHEAP_RESTART, excusedBy: 'main', ask }, clock);
   }
