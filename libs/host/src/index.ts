@@ -111,4 +111,4 @@ export { startSiteCommand } from './shell/site-command.js';
 export { type FileArea, startFileWorker } from './file-manager/file-worker.js';
 export { hasHandledSignal } from './processes/signal-handlers.js';
 export { startServiceWatchdog } from './processes/service-watchdog.js';
-export { isAnyNginxWorkerAccepting, listNginxChildren } from './sites/nginx-workers.js';
+export { isAnyNginxWorkerAccepting } from './sites/nginx-workers.js';

@@ -34,7 +34,9 @@ export interface Serving {
 export class SiteServing {
   /** The names of the programs that the launcher last got. */
   private launched: ReadonlySet<string> | null = null;
-  /** The sites in the last configuration that nginx accepted. */
+  /** The sites in the last configuration that passed nginx's test. */
+  private tested: readonly WebSite[] = [];
+  /** The sites in the last configuration that nginx is known to have loaded. */
   private accepted: readonly WebSite[] = [];
 
   constructor(
@@ -53,6 +55,7 @@ export class SiteServing {
     tools?: readonly FrontTool[],
   ): Promise<Serving> {
     const { front, launcher } = this.servers;
+    if (!(await this.servers.hasOpenReload())) this.accepted = this.tested;
     const users = web.pools.map(({ user }) => user);
     const launched = new Set([...users, ...web.apaches.map(({ user }) => apacheNameOf(user))]);
     const ofPhp: Failure[] = [];
@@ -96,6 +99,7 @@ export class SiteServing {
 
   forget(): void {
     this.launched = null;
+    this.tested = [];
     this.accepted = [];
   }
 
@@ -106,7 +110,7 @@ export class SiteServing {
   private refusedByNginx(wanted: readonly WebSite[], failures: readonly Failure[]): [string, string][] {
     const refusal = failures.find(({ subject }) => subject.startsWith('nginx'));
     if (refusal === undefined) {
-      this.accepted = wanted;
+      this.tested = wanted;
       return [];
     }
     const taken = new Map(this.accepted.map((site) => [site.user, site]));

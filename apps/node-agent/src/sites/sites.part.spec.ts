@@ -38,6 +38,7 @@ class FakeProcesses {
   find = (): Promise<null> => Promise.resolve(null);
   findByFile = (): Promise<null> => Promise.resolve(null);
   findBehindBubblewrap = (process: BackgroundProcess): Promise<BackgroundProcess> => Promise.resolve(process);
+  listChildren = (): Promise<number[]> => Promise.resolve([]);
   isOutdated = ({ pid }: BackgroundProcess): Promise<boolean> => Promise.resolve(this.outdated.delete(pid));
   signal = ({ pid }: BackgroundProcess): Promise<void> => {
     this.running.delete(pid);

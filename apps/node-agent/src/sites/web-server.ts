@@ -1,11 +1,5 @@
 import { createHash } from 'node:crypto';
-import {
-  type BackgroundProcess,
-  hasHandledSignal,
-  isAnyNginxWorkerAccepting,
-  listNginxChildren,
-  type SitePort,
-} from '#libs/host';
+import { type BackgroundProcess, hasHandledSignal, type SitePort } from '#libs/host';
 import { Daemon, type DaemonHome } from '../daemons/daemon.js';
 import { CHEAP_RESTART, type Probe } from '../daemons/probe.js';
 import type { ProgramCommand, ProcessPort } from '../daemons/supervised-program.js';
@@ -14,10 +8,11 @@ import { Mutex } from '../shared/mutex.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 import { until } from '../shared/until.js';
 import type { LoadedConfigurations } from './loaded-configurations.js';
+import { type ChildLister, NginxReload, type ReloadOutcome } from './nginx-reload.js';
 
 type ServerSignal = 'SIGHUP' | 'SIGUSR2' | 'SIGQUIT';
 
-export interface ServerProcesses extends ProcessPort {
+export interface ServerProcesses extends ProcessPort, ChildLister {
   signalLeader(target: BackgroundProcess, signal: ServerSignal): Promise<void>;
   findByFile(file: string): Promise<BackgroundProcess | null>;
   findBehindBubblewrap(process: BackgroundProcess): Promise<BackgroundProcess>;
@@ -46,6 +41,15 @@ export interface ServerHome extends DaemonHome {
   readonly loaded: LoadedConfigurations;
 }
 
+/** A reload of nginx that has not succeeded yet. */
+interface OpenReload {
+  /** What to record in `LoadedConfigurations` when it has succeeded. */
+  readonly state: string;
+  readonly attempt: NginxReload;
+  /** Whether nginx has refused the same configuration before. */
+  readonly isRetry: boolean;
+}
+
 const STOP_SECONDS = 10;
 const START_SECONDS = 5;
 const RELEASE_MS = 100;
@@ -65,6 +69,7 @@ export class WebServer {
   /** A store's nginx is also replaced from outside the reconciler. */
   private readonly mutex = new Mutex();
   private text: string | null = null;
+  private openReload: OpenReload | null = null;
 
   constructor(
     private readonly home: ServerHome,
@@ -136,13 +141,23 @@ export class WebServer {
       const failures = await this.daemon.run();
       await this.reloadIfChanged(this.text, former);
       if (this.daemon.recordedProcess()?.pid !== former?.pid) await this.waitUntilListening();
-      return failures;
+      return this.openReload?.isRetry === true ? [...failures, this.describeRefusedReload()] : failures;
     });
   }
 
-  /** Restarts the server if it has exited or hangs. */
+  /** Restarts the server if it has exited or hangs. It also reports a refused reload, until `start` has repeated it. */
   watch(): Promise<readonly Failure[]> {
-    return this.mutex.run(async () => (this.isWanted ? this.daemon.run() : []));
+    return this.mutex.run(async () => {
+      if (!this.isWanted) return [];
+      const failures = await this.daemon.run();
+      const isNewlyRefused = (await this.followReload()) === 'refused' && this.openReload?.isRetry === false;
+      return isNewlyRefused ? [...failures, this.describeRefusedReload()] : failures;
+    });
+  }
+
+  /** Whether nginx is still loading its configuration, or has refused to. */
+  hasOpenReload(): Promise<boolean> {
+    return this.mutex.run(async () => (await this.followReload()) !== 'loaded');
   }
 
   /** Starts a new nginx in place of the running one, which gets a few seconds to finish its requests. */
@@ -220,21 +235,47 @@ export class WebServer {
     if (process === null) return;
     const state = `${process.pid} ${process.startTime} ${createHash('sha256').update(text).digest('hex')}`;
     const { loaded } = this.home;
-    if (loaded.has(this.name, state)) return;
+    const outcome = await this.followReload();
+    const isSameReload = this.openReload?.state === state;
+    if (loaded.has(this.name, state) || (isSameReload && outcome === 'running')) return;
+    this.openReload = null;
     // A server that has just started has already read the configuration.
-    if (former?.pid === process.pid && former.startTime === process.startTime) await this.reload();
-    await loaded.record(this.name, state);
+    const hasJustStarted = former?.pid !== process.pid || former.startTime !== process.startTime;
+    const attempt = hasJustStarted ? null : await this.reload();
+    if (attempt === null) return loaded.record(this.name, state);
+    // Until the outcome is known, neither the former nor the new configuration counts as loaded.
+    await loaded.record(this.name, '');
+    this.openReload = { state, attempt, isRetry: isSameReload };
   }
 
-  private async reload(): Promise<void> {
+  /** Returns null unless the server is an nginx, which can refuse a reload. */
+  private async reload(): Promise<NginxReload | null> {
+    const { processes, effects } = this.home;
     const master = await this.findMaster();
-    if (master === null) return;
-    const former = this.definition.script === undefined ? await listNginxChildren(master.pid) : [];
-    await this.home.processes.signalLeader(master, 'SIGHUP');
-    this.home.effects?.expect(
+    if (master === null) return null;
+    const attempt = this.definition.script === undefined ? await NginxReload.begin(processes, master) : null;
+    await processes.signalLeader(master, 'SIGHUP');
+    effects?.expect(
       `${this.name} has not loaded its new configuration yet.`,
-      async () => (await hasHandledSignal(master.pid, 'SIGHUP')) && !(await isAnyNginxWorkerAccepting(former)),
+      () => attempt?.hasEnded() ?? hasHandledSignal(master.pid, 'SIGHUP'),
     );
+    return attempt;
+  }
+
+  /** Records the open reload if it has succeeded. */
+  private async followReload(): Promise<ReloadOutcome> {
+    if (this.openReload === null) return 'loaded';
+    const outcome = await this.openReload.attempt.readOutcome();
+    if (outcome !== 'loaded') return outcome;
+    await this.home.loaded.record(this.name, this.openReload.state);
+    this.openReload = null;
+    return outcome;
+  }
+
+  private describeRefusedReload(): Failure {
+    const log = this.home.directory.pathOf('log/error.log');
+    const message = `${this.name} could not load the new configuration and keeps the previous one. The reason is in ${log}.`;
+    return { subject: this.name, message };
   }
 
   /** Returns null if the server is not installed. */

@@ -100,6 +100,12 @@ export class WebServers {
     return failures;
   }
 
+  /** Whether any nginx is still loading its configuration, or has refused to. */
+  async hasOpenReload(): Promise<boolean> {
+    for (const server of this.list()) if (await server.hasOpenReload()) return true;
+    return false;
+  }
+
   /** Lets the open requests end, and stops the servers. */
   async end(lastRequestsSeconds: number): Promise<void> {
     for (const server of this.list())

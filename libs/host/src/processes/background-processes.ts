@@ -91,10 +91,15 @@ export class BackgroundProcesses {
   /** bubblewrap stays the parent of its program, and passes no signal on. Any other process is returned as it is. */
   async findBehindBubblewrap(process: BackgroundProcess): Promise<BackgroundProcess> {
     if ((await statOf(process.pid))?.name !== 'bwrap') return process;
-    const children = await readFile(`/proc/${process.pid}/task/${process.pid}/children`, 'utf8').catch(() => '');
-    const pid = Number.parseInt(children, 10);
+    const [pid = NaN] = await this.listChildren(process);
     const child = await statOf(pid);
     return child === null ? process : { pid, startTime: child.startTime };
+  }
+
+  /** Lists the pids of the children of a process with one thread. */
+  async listChildren({ pid }: Pick<BackgroundProcess, 'pid'>): Promise<number[]> {
+    const children = await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8').catch(() => '');
+    return (children.match(/\d+/g) ?? []).map(Number);
   }
 
   isOutdated({ pid }: Pick<BackgroundProcess, 'pid'>): Promise<boolean> {
