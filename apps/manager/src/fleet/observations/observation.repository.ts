@@ -13,6 +13,12 @@ import type { VirtualIp } from '../machine-documents/cluster-view.js';
 import type { Observation } from './freshness.js';
 import { APPLY_PATIENCE_MS } from './patience.js';
 
+/**
+ * The parameters of `readCluster` stand in subqueries, which hide their values from the planner. PostgreSQL would
+ * otherwise plan the statement again for each request, and that takes three times as long as running it.
+ */
+const IS_ASKED_FOR = 'id = ANY ((SELECT $1::bpchar[])::bpchar[])';
+
 @Injectable()
 export class ObservationRepository {
   constructor(
@@ -60,10 +66,10 @@ export class ObservationRepository {
    * firewall-mark services use.
    */
   around(serviceIds: readonly string[]): Promise<WatchedCluster> {
-    const places = `SELECT unnest(coalesce(addresses, ARRAY[address])) FROM virtual_service WHERE id = ANY ($1) UNION (
+    const places = `SELECT unnest(coalesce(addresses, ARRAY[address])) FROM virtual_service WHERE ${IS_ASKED_FOR} UNION (
       SELECT DISTINCT ON (family) address FROM address WHERE purpose = 'virtual-ip' AND node_id IS NULL ORDER BY family, id)`;
     const addresses = `address IN (${places})`;
-    const services = `SELECT id FROM virtual_service WHERE id = ANY ($1)
+    const services = `SELECT id FROM virtual_service WHERE ${IS_ASKED_FOR}
       UNION SELECT id FROM virtual_service WHERE ${addresses}
       UNION SELECT id FROM virtual_service WHERE kind = 'ports' AND addresses && ARRAY(${places})`;
     return this.readCluster(services, addresses, [serviceIds]);
@@ -92,7 +98,7 @@ export class ObservationRepository {
           SELECT id, name FROM machine WHERE state IN ('member', 'quarantined')) n) AS nodes,
         (SELECT json_agg(c) FROM (
           SELECT operation_id AS "operationId", machine_id AS "machineId" FROM command
-          WHERE id > $${values.length + 1} AND type = 'machine-state.apply' AND finished_at IS NULL) c) AS unanswered`,
+          WHERE id > (SELECT $${values.length + 1}::bpchar) AND type = 'machine-state.apply' AND finished_at IS NULL) c) AS unanswered`,
       [...values, firstIdSince(this.clock.now().getTime() - APPLY_PATIENCE_MS)],
     );
     return {
