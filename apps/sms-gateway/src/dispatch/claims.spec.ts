@@ -62,6 +62,16 @@ describe(Claims.name, () => {
     expect(await journal.storeSteps()).toMatchObject([{ state: 'sending', linkId }]);
   });
 
+  it('lets the rest of a text wait for its link while that moves to another gateway', async () => {
+    const { claims, journal, second } = createDispatch({ areLinksShared: false });
+    await second.link.handOver();
+    second.link.elsewhere = { trouble: 'it is connecting', outstanding: 0, isConnecting: true };
+    claims.requestRouting();
+    const progress = { linkId: 'second', partIds: ['a'] };
+    (await journal.next('claim')).resolve({ messages: [claimedMessage('m1', { parts: 2, attempts: 1, progress })] });
+    expect(await journal.storeSteps()).toMatchObject([{ state: 'queued', linkId: 'second' }]);
+  });
+
   it('claims nothing after it was stopped', async () => {
     const { claims, journal } = createDispatch();
     claims.stop();

@@ -82,8 +82,8 @@ export interface DispatchFixture {
 export const nextTurn = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** The three stages of dispatch, with one route for British numbers that prefers the link `first` to `second`. */
-export function createDispatch(): DispatchFixture {
-  const [first, second] = [holdLink('first'), holdLink('second')];
+export function createDispatch({ areLinksShared = true } = {}): DispatchFixture {
+  const [first, second] = [holdLink('first', areLinksShared), holdLink('second', areLinksShared)];
   const links = { all: new Map([first, second].map(({ link }) => [link.id, link])) };
   const route: SmsRoute = {
     id: 'britain',
@@ -115,7 +115,7 @@ export function createDispatch(): DispatchFixture {
   return { journal, first, second, admission, claims, writeBack, errors };
 }
 
-function holdLink(id: string): DispatchFixture['first'] {
+function holdLink(id: string, isShared: boolean): DispatchFixture['first'] {
   const config: SmsLink = {
     id,
     name: id,
@@ -127,7 +127,7 @@ function holdLink(id: string): DispatchFixture['first'] {
     messagesPerDay: null,
     transport: { kind: 'loopback', delayMs: 0 },
   };
-  const [link, provider] = [new GatewayLink(config, true, 1), new FakeProvider()];
+  const [link, provider] = [new GatewayLink(config, isShared, 1), new FakeProvider()];
   link.hold(provider);
   return { link, provider };
 }
