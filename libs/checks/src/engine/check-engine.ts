@@ -50,13 +50,16 @@ export class CheckEngine implements CheckScheduling {
 
   constructor(private readonly options: CheckEngineOptions) {}
 
-  sync(tasks: readonly CheckTask[]): void {
+  sync(tasks: readonly CheckTask[]): string[] {
     const nowMs = this.options.monotonicMs();
     const wanted = new Set<string>();
+    const newKeys: string[] = [];
     let started = 0;
     for (const task of tasks) {
       wanted.add(task.key);
+      const former = this.users.get(task.key);
       if (this.addTask(task, nowMs, nowMs + started * START_SPACING_MS)) started += 1;
+      if (this.users.get(task.key) !== former) newKeys.push(task.key);
     }
     for (const [key, user] of this.users) {
       if (wanted.has(key)) continue;
@@ -64,6 +67,7 @@ export class CheckEngine implements CheckScheduling {
       this.leave(user);
     }
     this.arm();
+    return newKeys;
   }
 
   status(key: string): HealthStatus | null {

@@ -31,8 +31,8 @@ export interface CheckChange {
 
 /** Schedules many checks with one timer. Intervals are measured from start to start. */
 export interface CheckScheduling {
-  /** Replaces the set of tasks. Unchanged tasks keep their history. */
-  sync(tasks: readonly CheckTask[]): void;
+  /** Replaces the set of tasks. Unchanged tasks keep their history. Returns the keys of the others. */
+  sync(tasks: readonly CheckTask[]): string[];
   status(key: string): HealthStatus | null;
   /** Probes immediately. The result is returned but does not affect the state. Returns null for an unknown key. */
   runNow(key: string): Promise<ProbeResult | null>;

@@ -85,8 +85,7 @@ export class HealthWatch {
         tasks.push(...own);
       }
     }
-    this.engine.sync(tasks);
-    this.expectFirstResults([...this.watched.keys()].filter((id) => !former.has(id)));
+    this.expectFirstResults(this.engine.sync(tasks));
   }
 
   /** Returns the health of a server, or null if it is not checked. */
@@ -127,14 +126,15 @@ export class HealthWatch {
     return { address: virtualAddress, port, mark, sourceAddress, virtualAddress, machineAddress: server.address };
   }
 
-  /** A new server gets no connections before its first check. */
-  private expectFirstResults(ids: readonly string[]): void {
-    if (ids.length === 0) return;
-    const isChecked = (id: string): boolean => {
-      const watched = this.watched.get(id);
-      return watched?.state !== 'unknown' || this.healthOf(watched).state !== 'unknown';
+  /** Until its first result, a new server gets no connections, and a changed check has no effect. */
+  private expectFirstResults(taskKeys: readonly string[]): void {
+    if (taskKeys.length === 0) return;
+    const hasResult = (key: string): boolean => {
+      const watched = this.byTask.get(key);
+      if (watched === undefined || this.engine.status(key)?.state !== 'unknown') return true;
+      return this.healthOf(watched).state !== 'unknown';
     };
-    this.options.effects?.expect('A new real server has not passed its health check yet.', () => ids.every(isChecked));
+    this.options.effects?.expect('A new or changed health check has no result yet.', () => taskKeys.every(hasResult));
   }
 
   private tasksOf(service: DirectorVirtualService, server: ProbedServer): CheckTask[] {
