@@ -43,8 +43,8 @@ export class HostingCluster {
 
   async build({ nodes, sites }: Size): Promise<void> {
     const { manager } = this;
+    await manager.setUpCluster('growth');
     for (let index = 0; index <= nodes; index += 1) await this.addNode(nodeAt(index), index / (nodes + 1));
-    await manager.ask('PUT', '/cluster', { name: 'growth', spec: { topology: 'two-nic', quorumIp: '10.77.0.1' } }, ANY);
     await manager.ask('POST', '/addresses', { spec: { address: VIRTUAL_IP, prefixLength: 16 } });
     await manager.ask('POST', '/stores', { name: 'main', spec: { nodeId: nodeAt(1).id, sizeBytes: 1e13 } });
     await manager.ask('POST', '/database-services', { name: 'main', spec: { nodeId: nodeAt(1).id } });

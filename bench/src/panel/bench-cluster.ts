@@ -44,13 +44,12 @@ export class BenchCluster {
   /** Creates services named `service-1`, `service-2` and so on, each with `serversEach` servers. */
   static async build(manager: BenchManager, services: number, serversEach: number): Promise<BenchCluster> {
     const cluster = new BenchCluster(manager);
+    await manager.setUpCluster('bench');
     await cluster.insertMachine(DIRECTOR, 'director-1', ['director'], '127.77.0.11');
     for (let index = 0; index < NODES; index += 1) {
       const id = `01J9Z3N8Q4W7Y2T5R6V0X1${String(index).padStart(4, '0')}`;
       await cluster.insertMachine(id, `node-${index + 1}`, ['app-server'], `127.77.1.${index + 1}`);
     }
-    const spec = { topology: 'two-nic', quorumIp: '10.77.0.1' };
-    await manager.ask('PUT', '/cluster', { name: 'bench', spec }, { 'if-match': '*' });
     const items = Array.from({ length: services }, (_, index) => {
       const realServers = Array.from({ length: serversEach }, (_unused, at) => ({
         spec: { address: addressOf(index * serversEach + at) },

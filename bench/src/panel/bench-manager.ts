@@ -11,6 +11,7 @@ import { ClusterApi, type Method } from '../../../lab/src/cluster/api.js';
 
 const START_LIMIT_MS = 120_000;
 const ANSWER_LIMIT_MS = 300_000;
+const QUORUM_IP = '10.77.0.1';
 const PASSWORD = 'a password for benchmarks only';
 
 const userOf = async (name: string): Promise<{ user?: ProcessUser }> =>
@@ -70,7 +71,7 @@ export class BenchManager {
       DIRECTORATE_LOG_LEVEL: 'warn',
       DIRECTORATE_REQUESTS_PER_MINUTE: '1000000',
       DIRECTORATE_PANEL_DIR: join(projectDir, 'dist/panel'),
-      DIRECTORATE_MANAGER_ADDRESSES: '192.0.2.10,10.77.0.1',
+      DIRECTORATE_MANAGER_ADDRESSES: `192.0.2.10,${QUORUM_IP}`,
     };
     const program = join(projectDir, 'dist/apps/manager/src/main.js');
     const { stdout } = await promisify(execFile)(process.execPath, [program, 'init'], { env });
@@ -87,6 +88,15 @@ export class BenchManager {
   /** Calls the API, and throws on an error response. */
   async ask<T>(method: Method, path: string, body?: object, headers?: Record<string, string>): Promise<T> {
     return (await this.#api.send<T>(method, path, body, headers)).body;
+  }
+
+  /**
+   * Call this before any node is simulated. The manager would announce its address to those nodes, and call the quorum
+   * IP on the host's real network for as long as they do not answer.
+   */
+  async setUpCluster(name: string): Promise<void> {
+    const spec = { topology: 'two-nic', quorumIp: QUORUM_IP };
+    await this.ask('PUT', '/cluster', { name, spec }, { 'if-match': '*' });
   }
 
   get credentials(): { readonly username: string; readonly password: string } {
