@@ -107,6 +107,7 @@ import { SmsWarnings1799940000000 } from './1799940000000-sms-warnings.js';
 import { AccountImports1799950000000 } from './1799950000000-account-imports.js';
 import { PasswordResets1799970000000 } from './1799970000000-password-resets.js';
 import { SiteActivity1799980000000 } from './1799980000000-site-activity.js';
+import { OptOutPlans1799990000000 } from './1799990000000-opt-out-plans.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -219,4 +220,5 @@ export const MIGRATIONS = [
   AccountImports1799950000000,
   PasswordResets1799970000000,
   SiteActivity1799980000000,
+  OptOutPlans1799990000000,
 ];

@@ -42,6 +42,18 @@ describe('migrations', () => {
     expect(await dataSource.runMigrations()).toEqual([]);
   });
 
+  it('let a restore load opt-outs without a scan for each, even if the statistics say that there are none', async () => {
+    await dataSource.query('ANALYZE sms.opt_out_change');
+    const counts = await dataSource.transaction(async (tx) => {
+      await tx.query(
+        `INSERT INTO sms.opt_out (number, reason) SELECT 447700000000 + n, '' FROM generate_series(1, 500) n`,
+      );
+      return tx.query(`SELECT n_tup_ins::int AS written, seq_tup_read::int AS scanned
+        FROM pg_stat_xact_user_tables WHERE relname = 'opt_out_change'`);
+    });
+    expect(counts).toEqual([{ written: 500, scanned: 0 }]);
+  });
+
   it('drop only the values that no kernel accepts', async () => {
     const service = '01KCX4DJ00SERV1CE000000000';
     await dataSource.query(
