@@ -80,6 +80,8 @@ export class InstalledMachine {
   }
 
   async stop(): Promise<void> {
+    // A test that timed out may still be inside `asOwnerOf`. All later spec files of this process would then lack root.
+    process.seteuid?.(0);
     for (const name of [...this.running.keys()].reverse()) await this.running.get(name)?.stop();
     await rm(this.dir, { recursive: true, force: true });
   }
