@@ -220,15 +220,15 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     // In this directory the agent has a document from the old manager, so it knows the manager's release.
     await agentOf('agent-of-old-manager');
     // No manager reads the reports here, so only the newest node reports remain.
-    const seen = new Map<string, string>();
-    await eventually('three reports', 20_000, async () => {
-      for (const [at, [, text = '']] of await redis.xrange(reportStream(id), '-', '+')) seen.set(at, text);
-      return seen.size >= 3;
+    const seen = new Map<string, { readonly kind: string }>();
+    // The answers to a queued command can come before the first report about the node.
+    await eventually('three reports, one of them about the node', 20_000, async () => {
+      for (const [at, [, text = '']] of await redis.xrange(reportStream(id), '-', '+')) seen.set(at, JSON.parse(text));
+      return seen.size >= 3 && [...seen.values()].some(({ kind }) => kind === 'machine');
     });
     redis.disconnect();
-    const reports = [...seen.values()].map((text) => JSON.parse(text) as { readonly kind: string });
-    expect(reports.map(({ kind }) => kind)).toContain('machine');
-    for (const one of reports) expect(report.safeParse(one), JSON.stringify(one)).toMatchObject({ success: true });
+    for (const one of seen.values())
+      expect(report.safeParse(one), JSON.stringify(one)).toMatchObject({ success: true });
     await serve();
   });
 });
