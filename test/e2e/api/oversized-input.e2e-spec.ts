@@ -59,7 +59,8 @@ async function directorate(...args: string[]): Promise<{ status: number; err: st
 }
 
 describe('the lists and texts of request bodies', () => {
-  const sizes = listStatedSizes(readApiDocument());
+  const stated = listStatedSizes(readApiDocument());
+  const sizes = stated.filter(({ kind }) => kind !== 'file');
   const titleOf = ({ method, path, pointer }: StatedSize): string => `${method} ${path} ${pointer}`;
 
   /** Sends a value of this size. An unknown field makes sure that the request changes nothing. */
@@ -74,6 +75,13 @@ describe('the lists and texts of request bodies', () => {
   it('all have a maximum in the OpenAPI document', () => {
     expect(sizes.length).toBeGreaterThan(300);
     expect(sizes.filter(({ maximum }) => maximum === undefined).map(titleOf)).toEqual([]);
+  });
+
+  it('are files only in the uploads, which are streamed and limited by the free space', () => {
+    expect(stated.filter(({ kind }) => kind === 'file').map(({ path }) => path)).toEqual([
+      '/api/v1/sites/{id}/files/content',
+      '/api/v1/nodes/{id}/import-files/content',
+    ]);
   });
 
   it('are refused by size above their maximum, and not at it', async () => {

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 export interface Schema {
   readonly $ref?: string;
   readonly type?: string | readonly string[];
+  readonly format?: string;
   readonly enum?: readonly unknown[];
   readonly const?: unknown;
   readonly maxItems?: number;
@@ -23,13 +24,13 @@ export interface ApiDocument {
   readonly components: { readonly schemas: Record<string, Schema> };
 }
 
-/** A list or a text in the body of a request. */
+/** A list, a text or a streamed file in the body of a request. */
 export interface StatedSize {
   readonly method: string;
   readonly path: string;
   /** JSON Pointer into the body; `0` stands for any entry of a list. */
   readonly pointer: string;
-  readonly kind: 'list' | 'text';
+  readonly kind: 'list' | 'text' | 'file';
   readonly maximum: number | undefined;
 }
 
@@ -40,6 +41,7 @@ export const readApiDocument = (): ApiDocument =>
 export function listStatedSizes({ paths, components }: ApiDocument): StatedSize[] {
   const walk = (schema: Schema | undefined, pointer: string): Omit<StatedSize, 'method' | 'path'>[] => {
     if (schema === undefined) return [];
+    if (schema.format === 'binary') return [{ pointer, kind: 'file', maximum: schema.maxLength }];
     const types = [schema.type].flat();
     const isFreeText = types.includes('string') && schema.enum === undefined && schema.const === undefined;
     const referenced = components.schemas[schema.$ref?.split('/').at(-1) ?? ''];
