@@ -52,7 +52,8 @@ describe('a cursor', () => {
   it('is valid only for its own list', async () => {
     const { page, items } = await list('/virtual-services?limit=1');
     const id = items[0]?.id ?? '';
-    const others = lists('cursor').filter((path) => path !== '/virtual-services' && !path.startsWith('/webhooks/'));
+    // This cluster has no webhook and no site, so their lists answer 404 first.
+    const others = lists('cursor').filter((path) => !/^\/(virtual-services$|webhooks\/|sites\/\{id\})/.test(path));
     expect(others.length).toBeGreaterThan(15);
     for (const path of others) {
       const refused = await admin.get(`${path.replace('{id}', id)}?cursor=${page.next ?? ''}`);

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { OperationsService } from '../../../../apps/manager/src/records/operations/operations.service.js';
-import type { ApiClient } from '../../harness/api-client.js';
+import { type ApiClient, problemOf } from '../../harness/api-client.js';
 import type { TestCluster } from '../../harness/cluster.js';
 import { addOwnedSite, type OwnedSite, requireAccepted, startProvider } from '../../harness/hosting-provider.js';
 import { startOperation } from './start-operation.js';
@@ -40,6 +40,15 @@ it('lists the operations of one site page by page, also those of a deleted objec
     'site.create',
   ]);
   expect((await blog.owner.get(`${shop.path}/activity`)).status).toBe(403);
+});
+
+it('refuses the cursor of another list, and that of another site', async () => {
+  const sites = (await cluster.admin.get('/sites?limit=1')).body as { page: { next: string } };
+  for (const { page } of [sites, await readPage(cluster.admin, blog.path, '?limit=1')]) {
+    expect(problemOf(await cluster.admin.get(`${shop.path}/activity?cursor=${page.next}`)).errors).toMatchObject([
+      { pointer: '/query/cursor', message: 'is a cursor of another list' },
+    ]);
+  }
 });
 
 it('names the file of a dump, and what it lacks', async () => {
