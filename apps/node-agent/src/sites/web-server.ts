@@ -265,10 +265,12 @@ export class WebServer {
   /** Records the open reload if it has succeeded. */
   private async followReload(): Promise<ReloadOutcome> {
     if (this.openReload === null) return 'loaded';
-    const outcome = await this.openReload.attempt.readOutcome();
+    const { attempt, state } = this.openReload;
+    const outcome = await attempt.readOutcome();
     if (outcome !== 'loaded') return outcome;
-    await this.home.loaded.record(this.name, this.openReload.state);
+    // Cleared first, so that a full disk does not fail every later watch.
     this.openReload = null;
+    await this.home.loaded.record(this.name, state);
     return outcome;
   }
 
