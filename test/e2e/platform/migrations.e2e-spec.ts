@@ -48,7 +48,7 @@ describe('migrations', () => {
       await tx.query(
         `INSERT INTO sms.opt_out (number, reason) SELECT 447700000000 + n, '' FROM generate_series(1, 500) n`,
       );
-      return tx.query(`SELECT n_tup_ins::int AS written, seq_tup_read::int AS scanned
+      return tx.query<unknown>(`SELECT n_tup_ins::int AS written, seq_tup_read::int AS scanned
         FROM pg_stat_xact_user_tables WHERE relname = 'opt_out_change'`);
     });
     expect(counts).toEqual([{ written: 500, scanned: 0 }]);

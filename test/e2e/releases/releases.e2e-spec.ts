@@ -223,7 +223,8 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     const seen = new Map<string, { readonly kind: string }>();
     // The answers to a queued command can come before the first report about the node.
     await eventually('three reports, one of them about the node', 20_000, async () => {
-      for (const [at, [, text = '']] of await redis.xrange(reportStream(id), '-', '+')) seen.set(at, JSON.parse(text));
+      for (const [at, [, text = '']] of await redis.xrange(reportStream(id), '-', '+'))
+        seen.set(at, JSON.parse(text) as { kind: string });
       return seen.size >= 3 && [...seen.values()].some(({ kind }) => kind === 'machine');
     });
     redis.disconnect();
