@@ -1,8 +1,11 @@
 import { chmod, link, mkdir, open, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Mutex } from './mutex.js';
 
 /** The agent's own files, with mode 0600 in a directory with mode 0700. Writes are atomic, even across a crash. */
 export class StateDirectory {
+  private readonly writersByName = new Map<string, Mutex>();
+
   constructor(readonly path: string) {}
 
   async prepare(): Promise<void> {
@@ -23,10 +26,15 @@ export class StateDirectory {
     }
   }
 
-  async write(name: string, text: string): Promise<void> {
-    const temporary = await this.writeAside(name, text);
-    await rename(temporary, this.pathOf(name));
-    await this.sync();
+  /** Overlapping writes to one file run in the order of the calls, because they share a temporary file. */
+  write(name: string, text: string): Promise<void> {
+    const writers = this.writersByName.get(name) ?? new Mutex();
+    this.writersByName.set(name, writers);
+    return writers.run(async () => {
+      const temporary = await this.writeAside(name, text);
+      await rename(temporary, this.pathOf(name));
+      await this.sync();
+    });
   }
 
   /** Creates a file unless it exists. Returns the file's content, which another process may have written first. */
