@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { BackgroundProcesses } from '#libs/host';
 import { whileHung } from '#libs/testing';
 import type { Clock } from '../shared/clock.js';
 
@@ -37,9 +38,7 @@ export async function isKilledWhenHung(pid: number, clock: Clock, step?: Step): 
   return !(await whileHung([pid, ...(await listChildren(pid))], () => survives(pid, HANG_SECONDS, clock, step)));
 }
 
-export async function listChildren(pid: number): Promise<number[]> {
-  return ((await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8')).match(/\d+/g) ?? []).map(Number);
-}
+export const listChildren = (pid: number): Promise<number[]> => new BackgroundProcesses(null).listChildren({ pid });
 
 const isRunning = async (pid: number): Promise<boolean> =>
   /^State:\s+[^ZX\s]/m.test(await readFile(`/proc/${pid}/status`, 'utf8').catch(() => ''));
