@@ -13,7 +13,7 @@ type Host = Pick<Machine, 'name' | 'address'>;
 /** rspamd recommends a Redis server. On Debian 13, apt would choose Valkey, which has not been downloaded. */
 const SERVER_PACKAGES = `keepalived etcd-server nfs-kernel-server nfs-common quota e2fsprogs drbd-utils nginx-light
   mariadb-server mariadb-backup socat ${PHP_PACKAGES.join(' ')} proftpd-core proftpd-mod-crypto knot
-  postfix dovecot-imapd dovecot-pop3d dovecot-lmtpd dovecot-sieve rspamd redis-server msmtp restic`.replaceAll(
+  postfix dovecot-imapd dovecot-pop3d dovecot-lmtpd dovecot-sieve rspamd redis-server msmtp restic adminer`.replaceAll(
   /\s+/g,
   ' ',
 );

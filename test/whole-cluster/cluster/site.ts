@@ -31,6 +31,7 @@ const PAGES = {
 echo gethostname(), ' ', $db->query("SELECT max(name) FROM entry WHERE name LIKE 'edition-%'")->fetch_column();`,
   'purge.php': `<?php if (touch(getenv('DIRECTORATE_PURGE_FILE'))) echo 'done';`,
   'memory.php': `<?php echo ini_get('memory_limit');`,
+  'buffer-pool.php': `<?php ${CONNECT} echo $db->query('SELECT @@innodb_buffer_pool_size >> 20')->fetch_column(), ' MiB';`,
   'login.php': `<?php try { new mysqli('localhost', $_GET['user'], $_GET['password'], $_GET['database']); echo 'done'; }
 catch (Exception $error) { echo $error->getMessage(); }`,
   'style.css': STYLE_TEXT,

@@ -1,10 +1,14 @@
 import { AGENT_PORT, SFTP_PORT, SHELL_PORT } from '#libs/contracts';
 import type { KindType } from '#libs/kinds';
+import { roleMacOf } from '#libs/net';
 import { SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
+import type { WholeCluster } from '../cluster/cluster.js';
 import { SITE, SMS } from '../cluster/layout.js';
 import { UPLOAD_KEY_FILE } from '../cluster/site.js';
 import {
+  arpReply,
   balancedPort,
+  checkedPortAmong,
   cronOutput,
   dnsRecord,
   imapLogin,
@@ -13,12 +17,14 @@ import {
   onServer,
   openPort,
   page,
+  ping,
   type Probe,
   relayAmong,
   smsFromPhone,
   smsTo,
   sshLogin,
 } from './probes.js';
+import { installProviderProgram, PROVIDER_PROGRAM, routeAfterHandover } from './provider-program.js';
 
 export interface Change {
   /** The words of `directorate`. The command gets `--wait`, and a password if it asks for one. */
@@ -29,6 +35,8 @@ export interface Change {
   readonly wanted?: RegExp;
   /** The command that keeps the change. It runs after the probe. */
   readonly confirmation?: string;
+  /** What an admin does on the servers before the command. */
+  readonly prepare?: (cluster: WholeCluster) => Promise<unknown>;
 }
 
 export const PASSWORD = SITE.databasePassword;
@@ -43,6 +51,8 @@ const change = (command: string, probe: Probe, wanted: RegExp): Change => ({ com
 const status = (code: number): RegExp => RegExp(`^HTTP/1.1 ${code}`);
 const databaseLogin = (name: string): Probe =>
   page(`/login.php?user=${shop}_user&password=${PASSWORD}&database=${name}`);
+const addGroup = `redundancy-groups add office --identity desk --node server-1 --addresses ${OTHER_IP} --standbys server-2`;
+const adminerPage = page('/', 'db.hosting.example');
 const agentPort = openPort(AGENT_PORT);
 const proxiedVisit = page('/who.php', domain, '--header', 'X-Forwarded-For: 192.0.2.7');
 
@@ -186,15 +196,60 @@ export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
     change(`sites cron-jobs update ${shop} report --command uname`, cronOutput('report'), /Linux/),
     { command: `sites cron-jobs remove ${shop} report` },
   ],
-  'backup-schedule': 'It shows only at its time.',
-  'sms-monitor': 'It shows only after several checks.',
-  'address-provider': 'It shows only in a failover.',
-  redundancy: 'It shows only in a failover.',
-  'redundancy-group': 'The nodes elect its holder after the operation.',
-  'sms-pair': 'The nodes elect its holder after the operation.',
-  store: 'It starts after the operation, and its state says when it works.',
-  'database-service': 'It starts after the operation, and its state says when it works.',
-  'service-domain': 'It gets its certificate after the operation.',
+  'sms-monitor': [
+    { command: `sms groups add ops --member ${GERMAN_NUMBER}` },
+    { command: `sms monitors add router --host ${SWITCH_ADDRESS} --group ops --check tcp --check-port 2527` },
+    change('sms monitors update router --check tcp --check-port 2528', checkedPortAmong([2527, 2528]), /2528/),
+    { command: 'sms monitors remove router' },
+    { command: 'sms groups remove ops' },
+  ],
+  'redundancy-group': [
+    change(addGroup, ping(OTHER_IP), SUCCESS),
+    change('redundancy-groups remove office', ping(OTHER_IP), FAILURE),
+  ],
+  redundancy: [
+    { command: addGroup },
+    change('redundancy update --virtual-mac on', arpReply(OTHER_IP), RegExp(`\\[${roleMacOf(OTHER_IP)}`, 'i')),
+    change('redundancy update --virtual-mac off', arpReply(OTHER_IP), RegExp(`\\[(?!${roleMacOf(OTHER_IP)})`, 'i')),
+    { command: 'redundancy-groups remove office' },
+  ],
+  'address-provider': [
+    { command: addGroup },
+    {
+      ...change(
+        `address-providers add other --type program --program ${PROVIDER_PROGRAM} --addresses ${OTHER_IP}`,
+        routeAfterHandover('desk'),
+        /follows/,
+      ),
+      prepare: installProviderProgram,
+    },
+    { command: 'address-providers remove other' },
+    { command: 'redundancy-groups remove office' },
+  ],
+  'sms-pair': [
+    change(
+      `sms pairs add gateways --server-a server-1 --server-b server-2 --mode primary --address ${OTHER_IP}`,
+      balancedPort(9180, OTHER_IP),
+      status(200),
+    ),
+    change('sms pairs remove gateways', balancedPort(9180, OTHER_IP), FAILURE),
+  ],
+  store: [
+    { command: 'stores add second --node server-2 --size 128M' },
+    change('sites add annex.example --user annex --store second', page('/', 'annex.example'), status(200)),
+    change('stores update second --size 256M', onServer('df -BM --output=size /srv/stores/second'), /2\d\dM/),
+    { command: 'sites remove annex' },
+    { command: 'stores remove second' },
+  ],
+  'database-service': [
+    change('databases services update main --memory 128M', page('/buffer-pool.php'), /\n128 MiB/),
+    change('databases services update main --memory 256M', page('/buffer-pool.php'), /\n256 MiB/),
+  ],
+  'service-domain': [
+    change('service-domains add adminer --service adminer --domain db.hosting.example', adminerPage, /Adminer/),
+    change('service-domains remove adminer', page('/', 'db.hosting.example'), status(404)),
+  ],
+  'backup-schedule': 'It shows only at its time, and nodes compare that with their clock once a minute.',
   'certificate-authority': 'No node applies it.',
   plan: 'No node applies it.',
   'sms-group': 'No node applies it.',

@@ -1,5 +1,6 @@
 /** Each probe uses the cluster once, without a retry, and returns what a client gets, including errors. */
 import { once } from 'node:events';
+import { createServer } from 'node:net';
 import { SMTPServer } from 'smtp-server';
 import type { Schemas } from '#libs/api-client';
 import { SMS_PORTS } from '#libs/contracts';
@@ -121,8 +122,18 @@ export const openPort =
   (server) =>
     run(['timeout', '5', 'bash', '-c', `: </dev/tcp/${server}/${port}`]);
 
+export const ping =
+  (address: string): Probe =>
+  () =>
+    run(['ping', '-c', '1', '-W', '3', address]);
+
+export const arpReply =
+  (address: string): Probe =>
+  () =>
+    run(['arping', '-I', 'br0', '-c', '1', '-w', '3', address]);
+
 /** For something that the cluster does in one place. Both servers get the answer of a single attempt. */
-function ofCluster(ask: (cluster: WholeCluster) => Promise<string>): Probe {
+export function ofCluster(ask: (cluster: WholeCluster) => Promise<string>): Probe {
   let pending: Promise<string> | undefined;
   return (_server, cluster) => (pending ??= ask(cluster).finally(() => (pending = undefined)));
 }
@@ -161,5 +172,18 @@ export const relayAmong = (ports: readonly number[]): Probe =>
       return (await eventually(`the relayed mail (${answer})`, PATIENCE_MS, () => Promise.resolve(usedPort))).value;
     } finally {
       for (const relay of relays) relay.close();
+    }
+  });
+
+/** Returns the port of the next connection that a host monitor makes. */
+export const checkedPortAmong = (ports: readonly number[]): Probe =>
+  ofCluster(async () => {
+    const listeners = ports.map((port) => createServer((socket) => socket.destroy()).listen(port, SWITCH_ADDRESS));
+    try {
+      const signal = AbortSignal.timeout(PATIENCE_MS);
+      const connections = listeners.map((one, index) => once(one, 'connection', { signal }).then(() => ports[index]));
+      return String(await Promise.any(connections));
+    } finally {
+      for (const listener of listeners) listener.close();
     }
   });

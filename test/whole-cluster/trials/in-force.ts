@@ -6,7 +6,9 @@ import type { Trial } from './experiment.js';
 import { SMS } from '../cluster/layout.js';
 
 /** Returns what is wrong with the change. */
-async function tryChange(cluster: WholeCluster, { command, probe, wanted, confirmation }: Change): Promise<string[]> {
+async function tryChange(cluster: WholeCluster, change: Change): Promise<string[]> {
+  const { command, probe, wanted, confirmation } = change;
+  await change.prepare?.(cluster);
   // SMPP allows only short passwords.
   const password = command.startsWith('sms ') ? SMS.password : PASSWORD;
   const apply = (): Promise<string> => cluster.cli(`${command} --wait`, `${password}\n`);
