@@ -157,7 +157,10 @@ export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
     ),
     change('sms accounts remove legacy', smsTo(GERMAN_NUMBER, 'legacy'), status(401)),
   ],
-  address: 'Tested with real-server.',
+  address: [
+    change(`addresses add ${OTHER_IP}`, ping(OTHER_IP), SUCCESS),
+    change(`addresses remove ${OTHER_IP}`, ping(OTHER_IP), FAILURE),
+  ],
   'virtual-service': 'Tested with real-server.',
   policy: 'Nodes get it as a part of the virtual services.',
   'real-server': [
@@ -242,7 +245,7 @@ export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
     { command: 'stores remove second' },
   ],
   'database-service': [
-    change('databases services update main --memory 128M', page('/buffer-pool.php'), /\n128 MiB/),
+    change('databases services update main --memory 384M', page('/buffer-pool.php'), /\n384 MiB/),
     change('databases services update main --memory 256M', page('/buffer-pool.php'), /\n256 MiB/),
   ],
   'service-domain': [

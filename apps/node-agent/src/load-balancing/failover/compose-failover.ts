@@ -5,6 +5,7 @@ import type { Dialer } from '#libs/checks';
 import { canonicalAddress } from '#libs/domain';
 import { AdvertListener, BackgroundProcesses, type Host, readConnections, sendSyncEntries } from '#libs/host';
 import type { DocumentStore } from '../../machine-state/document.store.js';
+import type { EffectSink } from '../../machine-state/pending-effects.js';
 import type { OwnAddress } from '../../machine/machine-facts.js';
 import type { ServiceStatus } from '../../daemons/supervised-program.js';
 import { answersPing } from '../../shared/answers-ping.js';
@@ -41,6 +42,7 @@ export interface FailoverContext {
   readonly log: Log;
   readonly random: () => number;
   readonly outbox: EventSink;
+  readonly effects: EffectSink;
   readonly onService: (status: ServiceStatus, former: ServiceStatus['state'] | null) => void;
   readonly onChange: () => void;
   /** Called when this director has gained or lost virtual IPs. */
@@ -85,6 +87,7 @@ export function composeFailover(context: FailoverContext): Failover {
     clock,
     random,
     bootId,
+    effects: context.effects,
     onChange: onService,
   });
   const receiveCheck = new ReceiveCheck({ network: host.network, ownAddresses });

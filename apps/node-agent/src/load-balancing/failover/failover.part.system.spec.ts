@@ -6,6 +6,7 @@ import { BackgroundProcesses, SpawnRunner } from '#libs/host';
 import { FakeHost } from '#libs/testing';
 import type { OwnAddress } from '../../machine/machine-facts.js';
 import type { PartResult } from '../../machine-state/part.js';
+import { PendingEffects } from '../../machine-state/pending-effects.js';
 import { systemClock } from '../../shared/clock.js';
 import { StateDirectory } from '../../shared/state-directory.js';
 import { documentOf } from '../../testing/machine-rig.js';
@@ -34,10 +35,13 @@ describe(FailoverPart.name, () => {
   let part: FailoverPart;
   let addresses: OwnAddress[];
   let deviceIndex = 2;
+  let effects: PendingEffects;
   const processes = new BackgroundProcesses();
   /** Simulates a restarted agent, which has the same files but nothing in memory. */
   const start = async (): Promise<void> => {
+    effects = new PendingEffects(systemClock);
     part = new FailoverPart({
+      effects,
       folder: new StateDirectory(join(base, 'failover')),
       signs: new LifeSigns(join(base, 'signs')),
       program: join(base, 'keepalived'),
@@ -83,6 +87,27 @@ describe(FailoverPart.name, () => {
     await carry(sharedIps({ advertMilliseconds: 200 }));
     await vi.waitFor(async () => expect(await runs()).toEqual(['started', 'told', 'told']));
     expect(await part.isRunning()).toBe(true);
+  });
+
+  describe('when a virtual IP joins a group', () => {
+    const groupWith = (...ips: string[]) =>
+      sharedIps({ groups: [sharedGroup({ addresses: ips.map((address) => ({ address, prefixLength: 24 })) })] });
+
+    it('lets the operation wait until the active director has the address', async () => {
+      await carry(groupWith('10.0.0.100'));
+      addresses.push(own('10.0.0.100'));
+      await carry(groupWith('10.0.0.100', '10.0.0.101'));
+      await vi.waitFor(async () => expect(await runs()).toEqual(['started', 'told']));
+      expect(effects.isIdle).toBe(false);
+      addresses.push(own('10.0.0.101'));
+      expect(await effects.waitForAll()).toEqual([]);
+    });
+
+    it('does not wait on a standby', async () => {
+      await carry(groupWith('10.0.0.100'));
+      await carry(groupWith('10.0.0.100', '10.0.0.101'));
+      expect(await effects.waitForAll()).toEqual([]);
+    });
   });
 
   it('keeps the working configuration when keepalived refuses the new one', async () => {

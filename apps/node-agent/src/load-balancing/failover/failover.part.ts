@@ -16,7 +16,14 @@ import type { Adverts } from './adverts.js';
 import { keepalivedText, type DeviceOf } from './keepalived-text.js';
 import { LIFE_PROGRAM, RETURNING, SILENT_SECONDS, TAKEN_PROGRAM, type LifeSigns } from './life-signs.js';
 import { needsRestart } from './needs-restart.js';
-import { addressesOf, hasPreferred, isDisabled, mapUplinkIps, sharedAddresses } from './shared-addresses.js';
+import {
+  addressesOf,
+  hasPreferred,
+  isDisabled,
+  isHeldInPart,
+  mapUplinkIps,
+  sharedAddresses,
+} from './shared-addresses.js';
 import { type VirtualMacPlaces, VirtualMacs } from './virtual-macs.js';
 
 export interface FailoverProcesses extends ProcessPort {
@@ -159,6 +166,10 @@ export class FailoverPart implements MachinePart {
       steps.push('reload keepalived with the shared virtual IPs');
       await processes.signalLeader(process, 'SIGHUP');
       this.loadedText = this.text;
+      this.options.effects?.expect('keepalived has not assigned all virtual IPs yet.', () => {
+        const held = this.carried(section);
+        return !section.groups.some((group) => isHeldInPart(group, held));
+      });
     } else if (!isRunning && process !== null) steps.push('start keepalived for the shared virtual IPs');
     else if (isRunning) {
       await this.removeAheadOfOwn(section, steps);

@@ -9,6 +9,13 @@ export const addressesOf = (groups: readonly FailoverGroup[]): ReadonlySet<strin
 export const sharedAddresses = (section: FailoverSection | undefined): ReadonlySet<string> =>
   addressesOf(section?.groups ?? []);
 
+/** Whether a director has some of the group's addresses, but not all. */
+export function isHeldInPart(group: FailoverGroup, held: readonly { readonly address: string }[]): boolean {
+  const wanted = addressesOf([group]);
+  const found = new Set(held.map(({ address }) => canonicalAddress(address)).filter((address) => wanted.has(address)));
+  return found.size > 0 && found.size < wanted.size;
+}
+
 /** Returns a label such as `10.0.0.100 and 2 more`. */
 export const nameOf = ({ addresses: [first, ...rest] }: FailoverGroup): string =>
   `${first?.address ?? ''}${rest.length === 0 ? '' : ` and ${rest.length} more`}`;
