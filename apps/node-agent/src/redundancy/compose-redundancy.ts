@@ -11,6 +11,7 @@ import type { ServiceStatus } from '../daemons/supervised-program.js';
 import type { Membership } from '../identity/identity.js';
 import { LoadClient } from '../load-balancing/load/load-client.js';
 import type { MachinePart } from '../machine-state/part.js';
+import type { EffectSink } from '../machine-state/pending-effects.js';
 import type { OwnAddress } from '../machine/machine-facts.js';
 import { answersPing } from '../shared/answers-ping.js';
 import type { Clock } from '../shared/clock.js';
@@ -51,6 +52,7 @@ export interface RedundancyContext {
   readonly roleDrivers: () => Record<Exclude<WriterRoleKind, 'identity' | 'manager'>, RoleDriver>;
   readonly services: ServiceSupervisor;
   readonly catalogue: ServiceCatalogue;
+  readonly effects: EffectSink;
   readonly document: () => MachineState | null;
   /** The network device on the cluster's segment. */
   readonly device: () => string;
@@ -162,6 +164,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     gate,
     heartbeats,
     gaps,
+    effects: context.effects,
     leadElsewhere: (holderIds) => arbiter.leadElsewhere(holderIds),
     noteFile: new RestartNoteFile(folder, context.bootId, clock),
     makeElector: (ownId, restartNote) =>

@@ -12,6 +12,7 @@ import { messageOf } from '#libs/errors';
 import type { KernelGate } from '#libs/host';
 import type { RestartNote, RoleElector } from '#libs/redundancy';
 import type { Failure, MachinePart, PartResult } from '../../machine-state/part.js';
+import type { EffectSink } from '../../machine-state/pending-effects.js';
 import type { Clock } from '../../shared/clock.js';
 import type { StateDirectory } from '../../shared/state-directory.js';
 import type { Heartbeats } from '../heartbeats/heartbeats.js';
@@ -34,6 +35,7 @@ export interface WriterRolesPartOptions {
   readonly makeElector: (machineId: string, restartNote: RestartNote | undefined) => RoleElector;
   readonly heartbeats: Heartbeats;
   readonly gaps: GapMeter;
+  readonly effects: EffectSink;
   readonly leadElsewhere: (holderIds: readonly string[]) => Promise<void>;
 }
 
@@ -47,6 +49,8 @@ export class WriterRolesPart implements MachinePart {
   private repairTimer: NodeJS.Timeout | undefined;
   private own: readonly WriterRole[] = [];
   private section: WriterRolesSection | undefined;
+  /** The roles in the first document after the agent's start are not new. */
+  private hasReconciled = false;
   /** The roles that this node no longer wants, because it shuts down. */
   private isHandedOver: RoleFilter | null = null;
   /**
@@ -125,8 +129,11 @@ export class WriterRolesPart implements MachinePart {
 
   async reconcile(document: MachineState | null): Promise<PartResult> {
     const section = document?.sections?.writerRoles;
+    const own = (section?.roles ?? []).filter((role) => rankIn(role, document?.machineId) !== undefined);
+    const added = this.hasReconciled ? own.filter(({ id }) => !this.own.some((known) => known.id === id)) : [];
+    this.hasReconciled = true;
     this.section = section;
-    this.own = (section?.roles ?? []).filter((role) => rankIn(role, document?.machineId) !== undefined);
+    this.own = own;
     const addresses = this.own.flatMap((role) => role.addresses.map(({ address }) => canonicalAddress(address)));
     const failures: Failure[] = [];
     // A full disk must not keep a role from being served. The error is reported below.
@@ -142,6 +149,7 @@ export class WriterRolesPart implements MachinePart {
         section && this.isHandedOver ? withMaintenance(section, document.machineId, this.isHandedOver) : section,
       );
       this.watch(document);
+      for (const role of added) this.expectFirstHolder(role, document.machineId);
       await this.repair();
       const message = this.options.gate.virtualMacFault();
       if (message !== null) failures.push({ subject: 'virtual MAC', message });
@@ -150,6 +158,19 @@ export class WriterRolesPart implements MachinePart {
       failures.push({ subject: FILE, message: messageOf(error), concerns: [] });
     });
     return { aim: '', steps: [], failures };
+  }
+
+  /**
+   * Lets the operation that adds an identity wait until its addresses answer. The other kinds of role first copy data,
+   * which can take hours.
+   */
+  private expectFirstHolder(role: WriterRole, machineId: string): void {
+    if (role.kind !== 'identity' || rankIn(role, machineId) !== 'regular') return;
+    this.options.effects.expect(`The role ${role.name} is not active yet.`, () => {
+      const observed = this.report()?.find(({ id }) => id === role.id);
+      if (observed === undefined || observed.state === 'active') return true;
+      return observed.holderId !== null && observed.holderId !== machineId;
+    });
   }
 
   /** Rewriting the rules would close the gates that the previous agent process left open. */
