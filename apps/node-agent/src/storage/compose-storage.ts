@@ -3,6 +3,7 @@ import { type Host, LinuxReplica } from '#libs/host';
 import type { RoleDriver } from '#libs/redundancy';
 import type { Membership } from '../identity/identity.js';
 import type { MachinePart } from '../machine-state/part.js';
+import type { EffectSink } from '../machine-state/pending-effects.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { NewEvent } from '../shared/new-event.js';
@@ -34,6 +35,7 @@ export interface StorageContext {
   readonly backups: () => { statusOf(storeId: string): BackupStatus } | null;
   readonly clock: Clock;
   readonly log: Log;
+  readonly effects: EffectSink;
   readonly tell: (event: NewEvent) => void;
   readonly wakeReporter: () => void;
   readonly wakeReconciler: () => void;
@@ -86,11 +88,13 @@ export function composeStorage(context: StorageContext): Storage {
     wakeReporter();
   });
   const watch = new MountWatch({ mounts: host.mounts, seen, clock, log });
+  const drbd = new LinuxReplica(host.commands, host.modules, host.files);
   const stores = new StoresPart({
     storeServer: host.storeServer,
     folder,
     clock,
     checkEveryMs: CHECK_EVERY_MS,
+    readReplicaBytes: () => drbd.readSizeBytes(),
     onChange: wakeReporter,
   });
   const writes = new WriteWatch({
@@ -106,7 +110,6 @@ export function composeStorage(context: StorageContext): Storage {
     clock,
     log,
   });
-  const drbd = new LinuxReplica(host.commands, host.modules, host.files);
   const service = new StoreService(stores, host, drbd);
   const driver = new StoreDriver({ drbd, service, document: context.document, clock, log });
   const arrivals = new Arrivals({ copier: host.copier, document: context.document, log });
@@ -131,7 +134,12 @@ export function composeStorage(context: StorageContext): Storage {
   return {
     parts: [
       new PatientPart(copies, clock, wakeReconciler),
-      new PatientPart(new ReplicatedStoresPart(service, driver, drbd), clock, wakeReconciler, 'yields'),
+      new PatientPart(
+        new ReplicatedStoresPart(service, driver, drbd, context.effects),
+        clock,
+        wakeReconciler,
+        'yields',
+      ),
       new PatientPart(mounts, clock, wakeReconciler),
     ],
     driver,

@@ -43,6 +43,7 @@ describe(composeStorage.name, () => {
       host, clock, folder: new StateDirectory(path),
       log: new Log('error', () => undefined, () => new Date()),
       tell: (event) => events.push(event),
+      effects: { expect: () => undefined },
       wakeReporter: () => undefined,
       wakeReconciler: () => undefined,
       member: () => null,

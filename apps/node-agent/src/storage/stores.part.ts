@@ -32,6 +32,8 @@ export interface StoresPartOptions {
   readonly clock: Clock;
   /** Milliseconds between checks of stores that need no change. Each check refreshes the usage figures. */
   readonly checkEveryMs: number;
+  /** The size of the device under a replicated store. It grows some time after the document has changed. */
+  readonly readReplicaBytes: () => number;
   readonly onChange: () => void;
 }
 
@@ -83,7 +85,7 @@ export class StoresPart implements MachinePart {
     if (desired.length === 0 && this.managed.length === 0) return NOTHING;
     // `arrival` and `isCopy` do not affect the file systems. Including them would make a paused site wait for a check of
     // every file system.
-    const aim = JSON.stringify(desired, (key, value: unknown) =>
+    const aim = JSON.stringify([desired, this.options.readReplicaBytes()], (key, value: unknown) =>
       key === 'arrival' || key === 'isCopy' ? undefined : value,
     );
     const nowMs = this.options.clock.monotonicMs();

@@ -167,6 +167,7 @@ export class StoreRig {
       promote: () => this.act('promote', { isPrimary: true, isPeerPrimary: false, disk: 'UpToDate' }),
       demote: () => this.act('demote', { isPrimary: false }),
       resume: () => this.act('resume', { isSuspended: false }),
+      readSizeBytes: () => 0,
       grow: () => Promise.resolve(),
       down: () => this.act('down'),
       prepareServer: () => this.act('prepare server'),

@@ -167,11 +167,14 @@ export class LinuxReplica implements ReplicaPort {
     return this.run('drbdsetup', 'resume-io', DRBD.device);
   }
 
+  readSizeBytes(): number {
+    return 512 * Number(textOf(`/sys/block/drbd${DRBD.minor}/size`));
+  }
+
   async grow(copy: ReplicaCopy): Promise<void> {
     const { backing } = copy.store;
     const sizeBytes = backing.kind === 'image' ? backing.sizeBytes : await deviceBytes(this.runner, backing.path);
-    const presentBytes = 512 * Number(textOf(`/sys/block/drbd${DRBD.minor}/size`));
-    if (sizeBytes <= Math.max(presentBytes, this.grownBytes)) return;
+    if (sizeBytes <= Math.max(this.readSizeBytes(), this.grownBytes)) return;
     await this.sizeFiles(copy, sizeBytes);
     // The new part of an image is zeros on both nodes. Syncing it would leave the store without a usable replica meanwhile.
     await this.run('drbdsetup', 'resize', DRBD.device, ...(backing.kind === 'image' ? ['--assume-clean'] : []));

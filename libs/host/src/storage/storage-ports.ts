@@ -57,6 +57,8 @@ export interface ReplicaPort {
   promote(isFirst: boolean): Promise<void>;
   demote(): Promise<void>;
   resume(): Promise<void>;
+  /** Returns the size of the DRBD device, or 0 if there is none. */
+  readSizeBytes(): number;
   /** Resizes DRBD after its image or device has grown. Both nodes must do this while they are connected. */
   grow(copy: ReplicaCopy): Promise<void>;
   down(): Promise<void>;

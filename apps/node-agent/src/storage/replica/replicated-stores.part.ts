@@ -1,6 +1,7 @@
 import type { MachineState } from '#libs/contracts';
 import type { ReplicaPort } from '#libs/host';
 import type { Failure, MachinePart, PartResult } from '../../machine-state/part.js';
+import type { EffectSink } from '../../machine-state/pending-effects.js';
 import type { StoreDriver } from './store-driver.js';
 import type { StoreService } from './store-service.js';
 
@@ -11,15 +12,19 @@ import type { StoreService } from './store-service.js';
 export class ReplicatedStoresPart implements MachinePart {
   readonly id = 'stores';
   readonly name = 'stores';
+  /** The size of the replicated store's image in the last document. */
+  private imageBytes: number | undefined;
 
   constructor(
     private readonly service: Pick<StoreService, 'keep'>,
     private readonly driver: Pick<StoreDriver, 'kept' | 'settle'>,
-    private readonly drbd: Pick<ReplicaPort, 'metadataOf' | 'removeMetadata'>,
+    private readonly drbd: Pick<ReplicaPort, 'metadataOf' | 'removeMetadata' | 'readSizeBytes'>,
+    private readonly effects: EffectSink,
   ) {}
 
   async reconcile(document: MachineState | null): Promise<PartResult> {
     const { service, driver, drbd } = this;
+    this.expectGrowth(document);
     if (document?.sections?.storeReplica !== undefined) return service.keep(document, () => driver.kept());
     if (!(await driver.settle())) {
       return {
@@ -39,5 +44,18 @@ export class ReplicatedStoresPart implements MachinePart {
     }
     const result = await service.keep(document, () => stores.filter(({ id }) => drbd.metadataOf(id).length === 0));
     return { ...result, failures: [...result.failures, ...failures] };
+  }
+
+  /** The role's driver resizes DRBD in its own loop, and only then can the file system grow. */
+  private expectGrowth(document: MachineState | null): void {
+    const { storeReplica, stores } = document?.sections ?? {};
+    const backing = stores?.find(({ id }) => id === storeReplica?.storeId)?.backing;
+    const formerBytes = this.imageBytes;
+    this.imageBytes = backing?.kind === 'image' ? backing.sizeBytes : undefined;
+    if (formerBytes === undefined || (this.imageBytes ?? 0) <= formerBytes || this.driver.kept() === null) return;
+    this.effects.expect(
+      'The replicated store has not grown yet. It grows once both copies are in sync.',
+      () => this.drbd.readSizeBytes() > formerBytes,
+    );
   }
 }

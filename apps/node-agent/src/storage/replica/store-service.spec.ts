@@ -38,7 +38,14 @@ it('does not restart the NFS server if the store is given up during a check', as
     room: (store) => host.storeServer.room(store),
   };
   const folder = new StateDirectory(path);
-  const stores = new StoresPart({ storeServer, folder, clock, checkEveryMs: 0, onChange: () => undefined });
+  const stores = new StoresPart({
+    storeServer,
+    folder,
+    clock,
+    checkEveryMs: 0,
+    readReplicaBytes: () => 0,
+    onChange: () => undefined,
+  });
   const service = new StoreService(stores, host, { endUsers: () => undefined, unmount: () => Promise.resolve() });
   const keep = (): Promise<unknown> => service.keep(documentOf(1, {}), () => (isHolder ? [STORE] : null));
   await keep();
