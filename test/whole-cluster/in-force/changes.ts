@@ -1,3 +1,4 @@
+import type { Schemas } from '#libs/api-client';
 import { AGENT_PORT, SFTP_PORT, SHELL_PORT } from '#libs/contracts';
 import type { KindType } from '#libs/kinds';
 import { roleMacOf } from '#libs/net';
@@ -20,6 +21,7 @@ import {
   ping,
   type Probe,
   relayAmong,
+  securePage,
   smsFromPhone,
   smsTo,
   sshLogin,
@@ -39,6 +41,9 @@ export interface Change {
   readonly prepare?: (cluster: WholeCluster) => Promise<unknown>;
 }
 
+/** For a change that depends on what earlier runs on the same disks have left. */
+type PlanChange = (cluster: WholeCluster) => Promise<Change>;
+
 export const PASSWORD = SITE.databasePassword;
 const SUCCESS = /exit 0$/;
 const FAILURE = /exit [1-9]\d*$/;
@@ -52,15 +57,23 @@ const status = (code: number): RegExp => RegExp(`^HTTP/1.1 ${code}`);
 const databaseLogin = (name: string): Probe =>
   page(`/login.php?user=${shop}_user&password=${PASSWORD}&database=${name}`);
 const addGroup = `redundancy-groups add office --identity desk --node server-1 --addresses ${OTHER_IP} --standbys server-2`;
-const adminerPage = page('/', 'db.hosting.example');
+const adminerPage = securePage('db.hosting.example');
 const agentPort = openPort(AGENT_PORT);
 const proxiedVisit = page('/who.php', domain, '--header', 'X-Forwarded-For: 192.0.2.7');
+
+/** A store cannot shrink again, and the nodes of a replicated store cannot host a second one. */
+const growStore: PlanChange = async ({ api }) => {
+  const store = await api.byName<Schemas['StoreView']>('/stores', 'main');
+  const megabytes = (store?.spec.sizeBytes ?? 0) / 2 ** 20;
+  const compare = `df -m --output=size /srv/stores/main | awk 'NR == 2 { print ($1 > ${megabytes} ? "grown" : $1) }'`;
+  return change(`stores update main --size ${megabytes + 256}M`, onServer(compare), /grown/);
+};
 
 /**
  * The changes that test each kind, in their order, or the reason why there are none. Each list removes or archives
  * what it has added. A kind that is added to the product does not compile until it has an entry.
  */
-export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
+export const CHANGES: Readonly<Record<KindType, readonly (Change | PlanChange)[] | string>> = {
   site: [
     change('sites add news.example --user gazette', page('/', 'news.example'), status(200)),
     change('sites update gazette --domains news.example,more.example', page('/', 'more.example'), status(200)),
@@ -237,19 +250,13 @@ export const CHANGES: Readonly<Record<KindType, readonly Change[] | string>> = {
     ),
     change('sms pairs remove gateways', balancedPort(9180, OTHER_IP), FAILURE),
   ],
-  store: [
-    { command: 'stores add second --node server-2 --size 128M' },
-    change('sites add annex.example --user annex --store second', page('/', 'annex.example'), status(200)),
-    change('stores update second --size 256M', onServer('df -BM --output=size /srv/stores/second'), /2\d\dM/),
-    { command: 'sites remove annex' },
-    { command: 'stores remove second' },
-  ],
+  store: [growStore],
   'database-service': [
     change('databases services update main --memory 384M', page('/buffer-pool.php'), /\n384 MiB/),
     change('databases services update main --memory 256M', page('/buffer-pool.php'), /\n256 MiB/),
   ],
   'service-domain': [
-    change('service-domains add adminer --service adminer --domain db.hosting.example', adminerPage, /Adminer/),
+    change('service-domains add adminer --service adminer --domain db.hosting.example', adminerPage, /Open database/),
     change('service-domains remove adminer', page('/', 'db.hosting.example'), status(404)),
   ],
   'backup-schedule': 'It shows only at its time, and nodes compare that with their clock once a minute.',

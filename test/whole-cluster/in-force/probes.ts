@@ -26,6 +26,11 @@ export const page =
   (server) =>
     run([...CURL, '--include', '--header', `Host: ${host}`, ...more, `http://${server}${path}`]);
 
+export const securePage =
+  (host: string): Probe =>
+  (server) =>
+    run([...CURL, '--include', '--resolve', `${host}:443:${server}`, `https://${host}/`]);
+
 export const balancedPort =
   (port: number, address = VIRTUAL_IP): Probe =>
   () =>
@@ -125,7 +130,7 @@ export const openPort =
 export const ping =
   (address: string): Probe =>
   () =>
-    run(['ping', '-c', '1', '-W', '3', address]);
+    run(['ping', '-c', '1', '-W', '1', address]);
 
 export const arpReply =
   (address: string): Probe =>

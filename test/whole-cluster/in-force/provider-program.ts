@@ -1,17 +1,38 @@
-/** An address provider whose only route is a file on the shared store. */
+/** An address provider with one route, and the program through which the nodes call it. */
+import { once } from 'node:events';
+import { createServer, type Server } from 'node:net';
+import { SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
 import type { WholeCluster } from '../cluster/cluster.js';
 import { ofCluster, type Probe } from './probes.js';
 
 export const PROVIDER_PROGRAM = 'move-ip';
 const DIRECTORY = '/etc/directorate/address-providers';
-const ROUTE_FILE = '/srv/stores/main/.routed-to';
-const SCRIPT = `#!/bin/sh
-if [ "$1" = assign ]; then echo "$3" > ${ROUTE_FILE}; else cat ${ROUTE_FILE}; fi`;
+const PORT = 2529;
+/** Sends the node's name for `assign`, and an empty line for `holder`. */
+const SCRIPT = `#!/bin/bash
+exec 3<>/dev/tcp/${SWITCH_ADDRESS}/${PORT} && echo "$3" >&3 && cat <&3`;
+
+let provider: Server | undefined;
+let routedTo = '';
+
+function startProvider(): Server {
+  const server = createServer((socket) => {
+    socket.on('error', () => socket.destroy());
+    socket.once('data', (line) => {
+      routedTo = line.toString().trim() || routedTo;
+      socket.end(routedTo);
+    });
+  });
+  return server.listen(PORT, SWITCH_ADDRESS).unref();
+}
 
 export async function installProviderProgram({ servers }: WholeCluster): Promise<void> {
+  routedTo = '';
+  provider ??= startProvider();
+  if (!provider.listening) await once(provider, 'listening');
   const file = `${DIRECTORY}/${PROVIDER_PROGRAM}`;
   for (const server of servers)
-    await server.run(`mkdir -p ${DIRECTORY} && echo '${SCRIPT}' > ${file} && chmod 755 ${file} && : > ${ROUTE_FILE}`);
+    await server.run(`mkdir -p ${DIRECTORY} && echo '${SCRIPT}' > ${file} && chmod 755 ${file}`);
 }
 
 /** Hands the role to the other server, and says whether the provider's route has followed it. */
@@ -19,6 +40,5 @@ export const routeAfterHandover = (role: string): Probe =>
   ofCluster(async (cluster) => {
     const successor = cluster.otherServer(await cluster.findHolder(role));
     await cluster.cli(`redundancy handover ${role} ${successor.name} --wait`);
-    const destination = (await successor.run(`cat ${ROUTE_FILE}`)).trim();
-    return destination === successor.name ? 'The route follows the role.' : `The route leads to "${destination}".`;
+    return routedTo === successor.name ? 'The route follows the role.' : `The route leads to "${routedTo}".`;
   });

@@ -31,7 +31,8 @@ export const inForce: Trial = {
   async run(experiment) {
     const failed: string[] = [];
     await experiment.withoutJudgingHealth(async () => {
-      for (const change of Object.values(CHANGES).flatMap((changes) => (typeof changes === 'string' ? [] : changes))) {
+      for (const step of Object.values(CHANGES).flatMap((changes) => (typeof changes === 'string' ? [] : changes))) {
+        const change = typeof step === 'function' ? await step(experiment.cluster) : step;
         const [fault] = await tryChange(experiment.cluster, change).catch((error: unknown) => [messageOf(error)]);
         experiment.say(`  ${change.command}${fault === undefined ? '' : `: ${fault}`}`);
         if (fault !== undefined) failed.push(change.command);
