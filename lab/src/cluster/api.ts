@@ -15,6 +15,7 @@ export interface OperationView {
   readonly id: string;
   readonly title: string;
   readonly state: string;
+  readonly warning: string | null;
   readonly steps: readonly {
     readonly name: string;
     readonly title: string;

@@ -70,8 +70,12 @@ export class Group {
     }));
     const spec = { identities, standbyIds: [cluster.nodeId(STANDBY)], ...settings };
     const answer = await cluster.api.call('POST', '/redundancy-groups', { name: 'office', spec });
-    await cluster.api.finish(answer);
-    return new Group(cluster, `/redundancy-groups/${(answer.body['object'] as { id: string }).id}`, measure);
+    const { warning } = await cluster.api.finish(answer);
+    const group = new Group(cluster, `/redundancy-groups/${(answer.body['object'] as { id: string }).id}`, measure);
+    // On a slow host, the voters may need longer to start than an operation waits.
+    for (const regular of warning === null ? regulars : [])
+      expectEqual(await group.servers(regular), [regular.name, regular.name], 'the first clients of a new identity');
+    return group;
   }
 
   async down(): Promise<void> {

@@ -62,17 +62,22 @@ export class Experiment {
     await event();
     this.clients.log({ kind: 'event', title: 'The event is over.' });
     await this.untilRecovered();
+    const impact = this.measureImpact(fromMs);
+    this.say(`    longest gaps: ${describeImpact(impact)}`);
+    const violations = (await Promise.all([this.audit.findViolations(), this.judgeObservations(fromMs)])).flat();
+    if (violations.length > 0) throw new Violation(`${title}:\n${violations.join('\n')}`);
+    return impact;
+  }
+
+  /** Returns what the clients have seen from that time until now. */
+  measureImpact(fromMs: number): Impact {
     const period = { fromMs, toMs: Date.now() };
     const { attempts } = this.clients;
     const entries = CLIENT_KINDS.map((kind) => [
       kind,
       { gapMs: measureGapMs(attempts, kind, period), failures: listFailures(attempts, kind, period) },
     ]);
-    const impact = Object.fromEntries(entries) as Impact;
-    this.say(`    longest gaps: ${describeImpact(impact)}`);
-    const violations = (await Promise.all([this.audit.findViolations(), this.judgeObservations(fromMs)])).flat();
-    if (violations.length > 0) throw new Violation(`${title}:\n${violations.join('\n')}`);
-    return impact;
+    return Object.fromEntries(entries) as Impact;
   }
 
   /** Runs a measurement that the clients would disturb. Without them, nothing can judge `health` for that time. */

@@ -3,6 +3,7 @@ import { expect } from '../../../lab/src/checks/expect.js';
 import type { WholeCluster } from '../cluster/cluster.js';
 import { type Change, CHANGES, PASSWORD } from '../in-force/changes.js';
 import type { Trial } from './experiment.js';
+import { expectNoFailedRequest } from './planned.js';
 import { SMS } from '../cluster/layout.js';
 
 /** Returns what is wrong with the change. */
@@ -30,6 +31,7 @@ export const inForce: Trial = {
   about: 'each kind of object is changed on the busy cluster, and used as soon as --wait returns',
   async run(experiment) {
     const failed: string[] = [];
+    const fromMs = Date.now();
     await experiment.withoutJudgingHealth(async () => {
       for (const step of Object.values(CHANGES).flatMap((changes) => (typeof changes === 'string' ? [] : changes))) {
         const change = typeof step === 'function' ? await step(experiment.cluster) : step;
@@ -39,5 +41,6 @@ export const inForce: Trial = {
       }
     });
     expect(failed.length === 0, `These changes were not in force:\n${failed.join('\n')}`);
+    expectNoFailedRequest('The changes', experiment.measureImpact(fromMs));
   },
 };
