@@ -5,6 +5,7 @@
  */
 import { composeFailover } from '../../../apps/node-agent/src/load-balancing/failover/compose-failover.js';
 import { ownAddresses } from '../../../apps/node-agent/src/machine/machine-facts.js';
+import { PendingEffects } from '../../../apps/node-agent/src/machine-state/pending-effects.js';
 import { systemClock as clock } from '../../../apps/node-agent/src/shared/clock.js';
 import { Log } from '../../../apps/node-agent/src/shared/log.js';
 import { StateDirectory } from '../../../apps/node-agent/src/shared/state-directory.js';
@@ -47,6 +48,7 @@ const { part, watch } = composeFailover({
   bootId: 'bench',
   ownAddresses,
   clock,
+  effects: new PendingEffects(clock),
   log,
   documents: { current: () => document },
   device: () => 'eth0',

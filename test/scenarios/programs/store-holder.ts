@@ -9,6 +9,7 @@ import type { DocumentSections, MachineReport, MachineState, WriterRole } from '
 import { messageOf } from '#libs/errors';
 import { createLinuxHost } from '#libs/host';
 import type { Term } from '#libs/redundancy';
+import { PendingEffects } from '../../../apps/node-agent/src/machine-state/pending-effects.js';
 import { systemClock as clock } from '../../../apps/node-agent/src/shared/clock.js';
 import { Log } from '../../../apps/node-agent/src/shared/log.js';
 import { StateDirectory } from '../../../apps/node-agent/src/shared/state-directory.js';
@@ -40,6 +41,7 @@ const storage = composeStorage({
   folder,
   backups: () => null,
   clock,
+  effects: new PendingEffects(clock),
   log: new Log('info', console.error, () => clock.now()),
   tell: nothing,
   wakeReporter: nothing,
