@@ -1,4 +1,4 @@
-import { durationText } from '#libs/domain';
+import { canonicalAddress, durationText } from '#libs/domain';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
 import type { Move } from '../../model/orders.js';
 import { listDelays } from '../status/role-views.js';
@@ -44,8 +44,20 @@ export function judgeMove(
   };
 }
 
-/** Whether the new holder has yet to find out if the router has followed the move. */
-export function awaitsRouterCheck(snapshot: RolesSnapshot, { to, orderedAt }: Move): boolean {
-  const isInTime = snapshot.now.getTime() - Date.parse(orderedAt) < MOVE_PATIENCE_MS;
-  return isInTime && reportIn(snapshot, to.nodeId)?.routerCheck?.isPending === true;
+/**
+ * Whether the new holder has yet to find out if the router has followed the move, or the former holder has yet to report
+ * that the addresses have left. Until then, the drill's result would name the wrong node as the holder.
+ */
+export function awaitsRouterCheck(
+  snapshot: RolesSnapshot,
+  { to, orderedAt }: Move,
+  addresses: readonly string[],
+): boolean {
+  if (snapshot.now.getTime() - Date.parse(orderedAt) >= MOVE_PATIENCE_MS) return false;
+  const own = new Set(addresses.map((address) => canonicalAddress(address)));
+  return [...snapshot.observations.keys()].some((nodeId) => {
+    const check = reportIn(snapshot, nodeId)?.routerCheck;
+    if (nodeId === to.nodeId) return check?.isPending === true;
+    return check?.results.some(({ address, isHeld }) => isHeld && own.has(canonicalAddress(address))) === true;
+  });
 }

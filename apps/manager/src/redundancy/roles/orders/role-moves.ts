@@ -61,7 +61,7 @@ export class RoleMoves {
       if (delays.length > 0) await this.operations.explain(operationId, stepOf(move), delays.join(' '));
       return;
     }
-    if (isDrill && ending.failure === null && awaitsRouterCheck(snapshot, move)) return;
+    if (isDrill && ending.failure === null && awaitsRouterCheck(snapshot, move, role?.addresses ?? [])) return;
     // The role returns first, so that a failed drill does not leave it where no client reaches it.
     const failure = ending.failure ?? (isDrill && back === null ? (role?.addressFault ?? null) : null);
     const at = snapshot.now.toISOString();
