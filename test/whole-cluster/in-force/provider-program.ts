@@ -1,4 +1,4 @@
-/** An address provider with one route, and the program through which the nodes call it. */
+/** A simulated hosting provider that routes one floating IP, and the program with which the nodes move that IP. */
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
 import { SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
@@ -8,7 +8,10 @@ import { ofCluster, type Probe } from './probes.js';
 export const PROVIDER_PROGRAM = 'move-ip';
 const DIRECTORY = '/etc/directorate/address-providers';
 const PORT = 2529;
-/** Sends the node's name for `assign`, and an empty line for `holder`. */
+/**
+ * The agent calls `move-ip assign ADDRESS NODE` or `move-ip holder ADDRESS`. The script sends NODE, or an empty line, to
+ * the provider, and prints its answer, which is the node that has the address.
+ */
 const SCRIPT = `#!/bin/bash
 exec 3<>/dev/tcp/${SWITCH_ADDRESS}/${PORT} && echo "$3" >&3 && cat <&3`;
 

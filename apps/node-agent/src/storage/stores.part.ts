@@ -32,7 +32,7 @@ export interface StoresPartOptions {
   readonly clock: Clock;
   /** Milliseconds between checks of stores that need no change. Each check refreshes the usage figures. */
   readonly checkEveryMs: number;
-  /** The size of the device under a replicated store. It grows some time after the document has changed. */
+  /** Returns the size of the DRBD device. A change causes an immediate check, which grows the file system on it. */
   readonly readReplicaBytes: () => number;
   readonly onChange: () => void;
 }

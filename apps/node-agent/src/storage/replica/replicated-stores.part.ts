@@ -46,7 +46,7 @@ export class ReplicatedStoresPart implements MachinePart {
     return { ...result, failures: [...result.failures, ...failures] };
   }
 
-  /** The role's driver resizes DRBD in its own loop, and only then can the file system grow. */
+  /** Makes the operation that enlarges the store wait for DRBD, which `StoreDriver` resizes in the background. */
   private expectGrowth(document: MachineState | null): void {
     const { storeReplica, stores } = document?.sections ?? {};
     const backing = stores?.find(({ id }) => id === storeReplica?.storeId)?.backing;
