@@ -1,21 +1,18 @@
 import type { CertificateRenewal } from '../identity/certificate-renewal.js';
 import type { IdentityStore } from '../identity/identity.store.js';
 import { UnfitCertificate } from '../identity/own-certificate.js';
-import { affectsChanges } from '../machine-state/changed-concerns.js';
 import type { DocumentStore } from '../machine-state/document.store.js';
 import type { Reconciler } from '../machine-state/reconciler.js';
 import type { Reporter } from '../reports/reporter.js';
 import { CommandFailed, CommandRefused } from '../shared/command-errors.js';
 import { Mutex } from '../shared/mutex.js';
+import { applyDocument } from './apply-document.js';
 import type { CommandHandlers } from './command-handlers.js';
 import type { Diagnosis } from './diagnosis.js';
 import { installPackages, type PackageParts } from './install-packages.js';
 import type { LeaveCluster } from './leave-cluster.js';
 import type { SystemCommands } from './system-commands.js';
 import type { PendingEffects } from '../machine-state/pending-effects.js';
-import { oneLine } from '../shared/one-line.js';
-
-const PENDING_MAX = 5;
 
 export interface NodeCommandParts {
   readonly identity: IdentityStore;
@@ -42,28 +39,10 @@ export function nodeCommands(parts: NodeCommandParts) {
       }
       if (member.isLeaving) throw new CommandRefused('leaving', 'The node is leaving the cluster');
       const state = parts.documents.complete(sent, edits);
-      const isInTheWay = affectsChanges(parts.documents.current(), state);
+      const before = parts.documents.current();
       await parts.documents.accept(state, context.origin);
       context.progress(30, 'the document is stored');
-      const reconcile = async () => {
-        const { appliedRevision, failures, steps } = await parts.reconciler.wake();
-        const result = { revision: state.revision, appliedRevision, steps, failures, listHashes: state.listHashes };
-        const failure = failures.find((one) => one.isPending !== true && isInTheWay(one));
-        if (failure !== undefined)
-          throw new CommandFailed('apply-failed', `${failure.subject}: ${failure.message}`, result);
-        return result;
-      };
-      let result = await reconcile();
-      const delays: string[] = [];
-      if (!parts.effects.isIdle) {
-        context.releaseJob?.();
-        delays.push(...(await parts.effects.waitForAll()));
-        // A start or a change of a database can have failed meanwhile.
-        result = await reconcile();
-      }
-      const pending = [...new Set([...result.failures.filter(isInTheWay).map(({ message }) => message), ...delays])];
-      if (pending.length === 0) return result;
-      return { ...result, pending: pending.slice(0, PENDING_MAX).map((one) => oneLine(one, 500)) };
+      return applyDocument(parts, before, state, () => context.releaseJob?.());
     },
     'diagnosis.collect': () => parts.diagnosis.collect(),
     'manager.moved': async ({ endpoints }) => {

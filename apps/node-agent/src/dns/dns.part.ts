@@ -1,9 +1,15 @@
 import { existsSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
-import { type DnsSection, type MachineReport, type MachineState, SERVED_ZONES_PATH } from '#libs/contracts';
+import {
+  type DnsSection,
+  type MachineReport,
+  type MachineState,
+  type ObservedNameServer,
+  SERVED_ZONES_PATH,
+} from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { type CommandRunner, missingPackagesOf } from '#libs/host';
-import type { MachinePart, PartResult } from '../machine-state/part.js';
+import type { MachinePart, PartResult, PartWarning } from '../machine-state/part.js';
 import type { Daemon } from '../daemons/daemon.js';
 import type { RunningProgram } from '../daemons/running-program.js';
 import { oneLine } from '../shared/one-line.js';
@@ -80,7 +86,7 @@ export class DnsPart implements MachinePart {
     if (isServing) this.zonesHash = document?.listHashes?.[SERVED_ZONES_PATH];
     const { zonesHash } = this;
     this.observed = { isServing, fault: fault && oneLine(fault, 500), zonesHash, failedZones: this.zones.listFailed() };
-    return { aim, steps, failures: [] };
+    return { aim, steps, failures: [], warnings: listWarnings(this.observed) };
   }
 
   private async serve(section: DnsSection, steps: string[]): Promise<{ isServing: boolean; fault: string | null }> {
@@ -114,4 +120,15 @@ export class DnsPart implements MachinePart {
     await this.listen.load();
     return ['stop the name server'];
   }
+}
+
+function listWarnings({ isServing, fault, failedZones }: ObservedNameServer): PartWarning[] {
+  if (!isServing) {
+    const message = fault === null ? 'The name server is still starting.' : `name server: ${fault}`;
+    return [{ message, selectSettings: ({ dns }) => dns, isPending: fault === null }];
+  }
+  return failedZones.map(({ id, message }) => ({
+    message: `The name server has not loaded the zone: ${message}`,
+    selectSettings: ({ dns }) => dns?.zones.find((zone) => zone.id === id),
+  }));
 }

@@ -85,9 +85,11 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
     await once(other, 'listening');
     const { nameServer } = await first.apply({ sections: { dns: { zones: [], transfers: null } } });
     expect(nameServer?.fault).toContain(`port ${first.port} is in use by`);
+    const warnings = await first.listWarnings();
     await promisify(other.close.bind(other))();
     first.clock.skip(60_000);
     await serve(first, []);
+    expect(warnings).toEqual([expect.stringContaining(`port ${first.port} is in use by`)]);
     expect(await first.dig(DNS_HEALTH.name, 'TXT')).toBe('"serving"');
   });
 
@@ -154,6 +156,10 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
       { id: bad.id, message: expect.stringMatching(/line \d.*address/) as string },
     ]);
     expect([await first.dig('shop.example'), await first.dig('blog.example')]).toEqual(['192.0.2.3', '192.0.2.5']);
+    expect(await first.listWarnings()).toContainEqual(expect.stringMatching(/line \d.*address/));
+    // The owner of the blog is not warned about the zones of other sites.
+    await serve(first, [blog, bad, tooLong]);
+    expect(await first.listWarnings()).toEqual([]);
     expect((await serve(first, [blog, next])).failedZones).toEqual([]);
   });
 

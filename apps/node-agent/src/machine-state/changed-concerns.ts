@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { MachineState } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
 import { formatKey } from '#libs/ipvs';
-import type { Failure } from './part.js';
+import type { Failure, PartWarning } from './part.js';
 
 /** The entry in `concerns` for a failure that affects the director's settings. */
 export const DIRECTOR_SETTINGS = 'director-settings';
@@ -32,10 +32,24 @@ function thingsIn(document: MachineState | null): Things {
   ]);
 }
 
+/** If the same document is sent again, it is unknown how much of it was applied, so all of it counts as changed. */
+const isSentAgain = (before: MachineState | null, after: MachineState): boolean =>
+  before?.revision === after.revision && before.epoch === after.epoch;
+
+/** Returns the warnings about settings that the new document changed. */
+export function selectWarnings(
+  warnings: readonly PartWarning[],
+  before: MachineState | null,
+  after: MachineState,
+): PartWarning[] {
+  if (isSentAgain(before, after)) return [...warnings];
+  const [former, present] = [before?.sections ?? {}, after.sections ?? {}];
+  return warnings.filter(({ selectSettings }) => !isDeepStrictEqual(selectSettings(former), selectSettings(present)));
+}
+
 /** Returns a test for whether a failure affects something that the new document changed. */
 export function affectsChanges(before: MachineState | null, after: MachineState): (failure: Failure) => boolean {
-  // The same document was sent again. It is unknown how much of it was applied, so every failure counts.
-  if (before?.revision === after.revision && before.epoch === after.epoch) return () => true;
+  if (isSentAgain(before, after)) return () => true;
   const [former, present] = [thingsIn(before), thingsIn(after)];
   const isChanged = (name: string): boolean => !isDeepStrictEqual(former.get(name), present.get(name));
   return ({ concerns }) => concerns === undefined || concerns.some(isChanged);

@@ -1,4 +1,4 @@
-import type { MachinePartId, MachineState } from '#libs/contracts';
+import type { DocumentSections, MachinePartId, MachineState } from '#libs/contracts';
 
 export interface Failure {
   readonly subject: string;
@@ -18,6 +18,18 @@ export interface PartFailure extends Failure {
   readonly part?: MachinePartId;
 }
 
+/**
+ * A problem that keeps clients from getting a change, such as a server that cannot start. Unlike a failure, it holds
+ * nothing up: the change's operation succeeds with this warning.
+ */
+export interface PartWarning {
+  readonly message: string;
+  /** Selects the settings that are not in force. Only an operation that changes them gets the warning. */
+  readonly selectSettings: (sections: DocumentSections) => unknown;
+  /** True if the problem should end without the admin, so that the operation waits for that. */
+  readonly isPending?: boolean;
+}
+
 /** The result of one run of a part. */
 export interface PartResult {
   /**
@@ -27,6 +39,7 @@ export interface PartResult {
   /** The steps that were attempted, written as commands. */
   readonly steps: readonly string[];
   readonly failures: readonly Failure[];
+  readonly warnings?: readonly PartWarning[];
 }
 
 /**

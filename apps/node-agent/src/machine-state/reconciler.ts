@@ -5,7 +5,7 @@ import type { Clock } from '../shared/clock.js';
 import type { Log, LogFields } from '../shared/log.js';
 import { WakeableLoop } from '../shared/wakeable-loop.js';
 import type { DocumentStore } from './document.store.js';
-import type { Failure, MachinePart, PartFailure, PartResult } from './part.js';
+import type { Failure, MachinePart, PartFailure, PartResult, PartWarning } from './part.js';
 
 export interface ReconcilerOptions {
   readonly documents: Pick<DocumentStore, 'current' | 'currentOrigin'>;
@@ -31,6 +31,7 @@ export interface ReconcilerState {
   readonly applied: Readonly<Partial<Record<MachinePartId, number>>>;
   readonly failures: readonly PartFailure[];
   readonly serviceFailures: readonly Failure[];
+  readonly warnings: readonly PartWarning[];
   /** The steps taken since the current document arrived. */
   readonly steps: readonly string[];
 }
@@ -57,6 +58,7 @@ export class Reconciler {
     applied: {},
     failures: [],
     serviceFailures: [],
+    warnings: [],
     steps: [],
   };
   private documentId = '';
@@ -165,6 +167,7 @@ export class Reconciler {
       applied: this.appliedBy(results, document?.revision ?? 0),
       failures,
       serviceFailures,
+      warnings: results.flatMap(({ warnings = [] }) => warnings),
       steps: [...before.steps, ...steps].slice(-MAX_STEPS),
     };
     const changed =

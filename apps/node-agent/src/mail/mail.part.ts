@@ -11,7 +11,7 @@ import {
 import { messageOf } from '#libs/errors';
 import { imapSessionLimitOf, type MailPlan, type MailSite } from '#libs/mail';
 import type { RoleDriver } from '#libs/redundancy';
-import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
+import type { Failure, MachinePart, PartResult, PartWarning } from '../machine-state/part.js';
 import type { RunningProgram } from '../daemons/running-program.js';
 import { oneLine } from '../shared/one-line.js';
 import { isBeingMoved } from '../shared/site-states.js';
@@ -162,7 +162,17 @@ export class MailPart implements MachinePart {
     }
     if (singleMail !== undefined)
       this.single.keepRunning({ ...singleMail, address: section.address, isOnHold: section.isOnHold });
-    return { aim, steps, failures };
+    return { aim, steps, failures, warnings: this.listWarnings(section) };
+  }
+
+  private listWarnings({ isOnHold }: MailSection): PartWarning[] {
+    const { state, detail } = this.describeState();
+    if (state !== 'starting' && state !== 'failed') return [];
+    // A service is on hold for a whole recovery, which takes longer than an operation waits.
+    const isPending = state === 'starting' && isOnHold !== true;
+    return [
+      { message: `${this.name}: ${detail}`, selectSettings: ({ mail, singleMail }) => [mail, singleMail], isPending },
+    ];
   }
 
   /** The manager lets another node serve once this part has applied its document, so a slow stop must be a failure. */

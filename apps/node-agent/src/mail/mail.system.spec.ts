@@ -654,8 +654,9 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
         detail: expect.stringContaining(`already uses ${ADDRESSES.mail}`) as unknown,
       });
       await expectStopped();
+      expect.soft(await rig.listWarnings()).toEqual([expect.stringContaining(`already uses ${ADDRESSES.mail}`)]);
       await rig.world.changeAddress('del', ADDRESSES.mail, rig.world.outside);
-      await awaitServing();
+      await expect.poll(() => rig.listWarnings(), FIRST_START).toEqual([]);
       expect(await receive('ada@shop.example', 'alone')).toMatch(ACCEPTED);
       await expectIn('ada@shop.example', 'alone');
     });

@@ -10,6 +10,7 @@ import { KnownNfsServers } from './known-nfs-servers.js';
 import type { MountEvents } from './mount-events.js';
 import type { MountWatch } from './mount-watch.js';
 import { MovingServers } from './moving-servers.js';
+import { warnAboutStores } from './store-warnings.js';
 import type { UsedStores } from './used-stores.js';
 
 const FILE = 'used-stores.json';
@@ -67,7 +68,8 @@ export class MountsPart implements MachinePart {
     // The broken mounts are part of the desired state (`aim`), so that a remount is not reported as drift.
     const aim = JSON.stringify([desired, broken]);
     if (this.failed?.aim === aim && clock.monotonicMs() - this.failed.atMs < RETRY_MS) {
-      return { aim, steps: [], failures: this.failed.failures };
+      const { failures } = this.failed;
+      return { aim, steps: [], failures, warnings: warnAboutStores('mounts', failures) };
     }
     const plan = planMounts({ desired, managed: this.managed, broken }, await mounts.list());
     await this.record([...new Set([...this.managed, ...wanted])]);
@@ -83,7 +85,7 @@ export class MountsPart implements MachinePart {
     const failures = [...troubles.values()].map((trouble) => failureOf(trouble, desired));
     this.failed = failures.length === 0 ? null : { aim, atMs: clock.monotonicMs(), failures };
     if (failures.length === 0) await this.record(wanted);
-    return { aim, steps: steps.map(describeMountStep), failures };
+    return { aim, steps: steps.map(describeMountStep), failures, warnings: warnAboutStores('mounts', failures) };
   }
 
   /** Finds the stores whose mount has not recovered, each with the reason for remounting it. */

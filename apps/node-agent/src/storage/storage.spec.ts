@@ -5,6 +5,7 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { KeptStore, MachineState, MountedStore } from '#libs/contracts';
 import { FakeHost } from '#libs/testing';
 import { usedAt } from '#libs/storage';
+import { selectWarnings } from '../machine-state/changed-concerns.js';
 import type { PartResult } from '../machine-state/part.js';
 import { Log } from '../shared/log.js';
 import type { NewEvent } from '../shared/new-event.js';
@@ -171,6 +172,16 @@ describe(composeStorage.name, () => {
     const message = 'This node has no device /dev/sdz.';
     expect(stores?.failures).toEqual([{ subject: 'store s3', message, concerns: [device.id, 's3'] }]);
     expect(storage.report().stores?.map(({ state }) => state)).toEqual(['ready', 'failed']);
+  });
+
+  it('warns the change that adds a store which cannot be hosted or mounted, and no other change', async () => {
+    const document = documentWith([{ ...kept, backing: { kind: 'device', path: '/dev/sdz' } }], [remote]);
+    const warnings = (await reconcile(document)).flatMap((result) => result.warnings ?? []);
+    expect(selectWarnings(warnings, documentOf(0), document).map(({ message }) => message)).toEqual([
+      `store ${kept.name}: This node has no device /dev/sdz.`,
+      expect.stringMatching(/^store s2: .*does not answer/),
+    ]);
+    expect(selectWarnings(warnings, { ...document, revision: 0 }, document)).toEqual([]);
   });
 
   it('fails only the site with a faulty directory, keeps the store ready, and retries later', async () => {

@@ -33,6 +33,7 @@ import { SeenStores } from '../storage/store-states.js';
 import { documentOf } from './machine-rig.js';
 import { MailWorld } from './mail-world.js';
 import { openNamespaceNetwork } from './namespace-network.js';
+import { listWarnings } from './warnings.js';
 
 export const QUEUE_UID = 58_400;
 
@@ -71,6 +72,7 @@ export class MailRig {
   /** How far the agent's clock is ahead. */
   passedMs = 0;
   private document = documentOf(0);
+  private formerDocument = this.document;
   readonly clock = {
     ...systemClock,
     now: () => new Date(Date.now() + this.passedMs),
@@ -125,6 +127,7 @@ export class MailRig {
   }
 
   setDocument(mail: MailSection, served: ServedSite[], singleMail?: SingleMailSection): void {
+    this.formerDocument = this.document;
     this.document = documentOf(this.document.revision + 1, { sections: { mail, singleMail, sites: { served } } });
   }
 
@@ -137,6 +140,11 @@ export class MailRig {
   async reconcile(): Promise<ObservedMailServer | undefined> {
     await this.part.reconcile(this.document);
     return this.part.report().mailServer;
+  }
+
+  /** The warnings that the operation of the last document gets. */
+  listWarnings(): Promise<string[]> {
+    return listWarnings(this.part, this.document, this.formerDocument);
   }
 
   activate(): Promise<void> {

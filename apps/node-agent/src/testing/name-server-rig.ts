@@ -7,6 +7,7 @@ import { BackgroundProcesses, LinuxSites, SpawnRunner } from '#libs/host';
 import { DnsPart } from '../dns/dns.part.js';
 import { documentOf } from './machine-rig.js';
 import { createSkippingClock } from './skipping-clock.js';
+import { listWarnings } from './warnings.js';
 
 type Report = ReturnType<DnsPart['report']>;
 
@@ -19,6 +20,7 @@ export class NameServerRig {
   part: DnsPart;
   readonly clock = createSkippingClock();
   private document = documentOf(0);
+  private formerDocument = this.document;
 
   private constructor(
     readonly root: string,
@@ -47,6 +49,7 @@ export class NameServerRig {
   }
 
   apply(document: Pick<MachineState, 'sections' | 'listHashes'>): Promise<Report> {
+    this.formerDocument = this.document;
     this.document = documentOf(this.document.revision + 1, document);
     return this.reconcile();
   }
@@ -55,6 +58,11 @@ export class NameServerRig {
   async reconcile(): Promise<Report> {
     await this.part.reconcile(this.document);
     return this.part.report();
+  }
+
+  /** The warnings that the operation of the last `apply` gets. */
+  listWarnings(): Promise<string[]> {
+    return listWarnings(this.part, this.document, this.formerDocument);
   }
 
   async findPid(): Promise<number> {

@@ -11,6 +11,7 @@ import { systemClock } from '../shared/clock.js';
 import { until } from '../shared/until.js';
 import { ShellPart } from '../sites/shell/shell.part.js';
 import { documentOf } from './machine-rig.js';
+import { listWarnings } from './warnings.js';
 import { canServe, WebRig } from './web-rig.js';
 
 export const canOfferShells = canServe && ['/usr/sbin/sshd', '/usr/bin/bwrap'].every((path) => existsSync(path));
@@ -102,6 +103,10 @@ export class ShellRig {
   async reconcile(): Promise<void> {
     const [failure] = (await this.part.reconcile(this.document)).failures;
     if (failure !== undefined) throw new Error(failure.message);
+  }
+
+  listWarnings(): Promise<string[]> {
+    return listWarnings(this.part, this.document);
   }
 
   async restartAgent(): Promise<void> {

@@ -8,7 +8,7 @@ import {
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { createDaemonHome, type DaemonContext, type DaemonHome } from '../daemons/daemon.js';
-import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
+import type { Failure, MachinePart, PartResult, PartWarning } from '../machine-state/part.js';
 import { oneLine } from '../shared/one-line.js';
 import { TOOL_PROGRAMS } from './tool-programs.js';
 import { ToolServer, type ToolServerOptions } from './tool-server.js';
@@ -45,6 +45,7 @@ export class WebToolsPart implements MachinePart {
     const [sections, member] = [document?.sections, this.options.member()];
     const observed: ObservedWebTools = [];
     const failures: Failure[] = [];
+    const warnings: PartWarning[] = [];
     for (const server of this.servers) {
       const { name } = server;
       if (sections?.webTools?.[name] === undefined || member === null) {
@@ -59,9 +60,10 @@ export class WebToolsPart implements MachinePart {
         oneLine(messageOf(error), 500),
       );
       observed.push({ name, problem });
+      if (problem !== null) warnings.push({ message: problem, selectSettings: ({ webTools }) => webTools?.[name] });
     }
     this.observed = observed;
-    return { aim: '', steps: [], failures };
+    return { aim: '', steps: [], failures, warnings };
   }
 
   private async run(server: ToolServer, sections: DocumentSections, member: ManagerAccess): Promise<string | null> {

@@ -161,11 +161,11 @@ export class WriterRolesPart implements MachinePart {
   }
 
   /**
-   * Lets the operation that adds an identity wait until its addresses answer. The other kinds of role first copy data,
-   * which can take hours.
+   * Lets the operation that adds a role wait until its addresses answer. A manager pair is formed in several steps,
+   * which have their own progress.
    */
   private expectFirstHolder(role: WriterRole, machineId: string): void {
-    if (role.kind !== 'identity' || rankIn(role, machineId) !== 'regular') return;
+    if (role.kind === 'manager' || rankIn(role, machineId) !== 'regular') return;
     this.options.effects.expect(`The role ${role.name} is not active yet.`, () => {
       const observed = this.report()?.find(({ id }) => id === role.id);
       if (observed === undefined || observed.state === 'active') return true;

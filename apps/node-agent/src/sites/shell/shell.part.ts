@@ -5,6 +5,7 @@ import type { RunningProgram } from '../../daemons/running-program.js';
 import type { MachinePart, PartResult } from '../../machine-state/part.js';
 import { oneLine } from '../../shared/one-line.js';
 import { listLogins } from '../uploads/logins.js';
+import { warnAboutServers } from '../uploads/server-warnings.js';
 import { ShellFiles } from './shell-files.js';
 import { ShellServer, type ShellServerOptions } from './shell-server.js';
 import { endSessions, isRevoked, type ShellSession } from './shell-sessions.js';
@@ -53,7 +54,7 @@ export class ShellPart implements MachinePart {
     const steps: string[] = [];
     try {
       await this.apply(document?.sections, steps);
-      return { aim, steps, failures: [] };
+      return { aim, steps, failures: [], warnings: warnAboutServers(this.observed, this.options.stores) };
     } catch (error) {
       this.setFault(messageOf(error));
       return { aim, steps, failures: [{ subject: 'SSH server', message: messageOf(error) }] };

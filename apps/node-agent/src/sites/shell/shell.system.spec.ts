@@ -268,6 +268,7 @@ describe.runIf(canOfferShells)('the shells of sites, with OpenSSH and real clien
     await rm(rig.path('usr'));
     await rig.serve(shop);
     expect(rig.part.observe()[0]?.fault).toContain('apt install openssh-server');
+    expect(await rig.listWarnings()).toEqual([expect.stringContaining('apt install openssh-server')]);
     await symlink('/usr', rig.path('usr'));
     await rig.serve(shop);
     expect((await ssh('true')).status).toBe(0);

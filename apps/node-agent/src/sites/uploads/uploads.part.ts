@@ -15,6 +15,7 @@ import { LoginBrake } from '../../shared/login-brake.js';
 import { oneLine } from '../../shared/one-line.js';
 import { listLogins } from './logins.js';
 import { makeDirectory, removeDirectory } from '../../shared/run-files.js';
+import { warnAboutServers } from './server-warnings.js';
 import { sharedPlaces, UploadServer, type UploadServerOptions } from './upload-server.js';
 
 export interface UploadsPartOptions extends UploadServerOptions {
@@ -86,7 +87,8 @@ export class UploadsPart implements MachinePart {
     }
     this.written = failures.length === 0 ? sections : undefined;
     this.observed = observed;
-    return { aim: `${document?.epoch ?? 0} ${document?.revision ?? 0}`, steps, failures };
+    const warnings = warnAboutServers(observed, this.options.stores);
+    return { aim: `${document?.epoch ?? 0} ${document?.revision ?? 0}`, steps, failures, warnings };
   }
 
   private async checkBrake(): Promise<void> {

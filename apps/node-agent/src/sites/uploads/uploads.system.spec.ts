@@ -13,6 +13,7 @@ import { BackgroundProcesses, LinuxSites, listProftpdSessions, SpawnRunner } fro
 import { createSelfSigned } from '#libs/pki';
 import { createHostKeys, hashPassword, keyBlobOf, readPublicKeys } from '#libs/uploads';
 import { createSkippingClock } from '../../testing/skipping-clock.js';
+import { listWarnings } from '../../testing/warnings.js';
 import { isKilledWhenHung, survives } from '../../testing/hangs.js';
 import { UploadsPart } from './uploads.part.js';
 
@@ -225,6 +226,7 @@ describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real
   it('name a missing package and a taken port, and work as soon as that is fixed', async () => {
     await apply([ada]);
     expect(part.report().uploadServers?.[0]?.fault).toContain('apt install proftpd-core proftpd-mod-crypto');
+    expect.soft(await listWarnings(part, document)).toEqual([expect.stringContaining('apt install proftpd-core')]);
 
     // As on a store that squashes root, the server cannot enter the directory of a site while it is root.
     const start = 'exec setpriv --bounding-set -dac_override,-dac_read_search /usr/sbin/proftpd "$@"';
@@ -239,6 +241,7 @@ describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real
     clock.skip(MINUTE_MS);
     await serve([ada]);
     expect(part.report()).toEqual({ uploadServers: [{ protocol: 'sftp', fault: null }] });
+    expect(await listWarnings(part, document)).toEqual([]);
     expect(await canLogIn()).toBe(true);
   });
 

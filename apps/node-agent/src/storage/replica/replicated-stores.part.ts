@@ -2,6 +2,7 @@ import type { MachineState } from '#libs/contracts';
 import type { ReplicaPort } from '#libs/host';
 import type { Failure, MachinePart, PartResult } from '../../machine-state/part.js';
 import type { EffectSink } from '../../machine-state/pending-effects.js';
+import { warnAboutStores } from '../store-warnings.js';
 import type { StoreDriver } from './store-driver.js';
 import type { StoreService } from './store-service.js';
 
@@ -23,8 +24,13 @@ export class ReplicatedStoresPart implements MachinePart {
   ) {}
 
   async reconcile(document: MachineState | null): Promise<PartResult> {
-    const { service, driver, drbd } = this;
     this.expectGrowth(document);
+    const result = await this.hostStores(document);
+    return { ...result, warnings: warnAboutStores('stores', result.failures) };
+  }
+
+  private async hostStores(document: MachineState | null): Promise<PartResult> {
+    const { service, driver, drbd } = this;
     if (document?.sections?.storeReplica !== undefined) return service.keep(document, () => driver.kept());
     if (!(await driver.settle())) {
       return {
