@@ -2,7 +2,7 @@ import { readdir } from 'node:fs/promises';
 import type { MachineState, WriterRole } from '#libs/contracts';
 import { ULID } from '#libs/domain';
 import type { RoleDriver } from '#libs/redundancy';
-import type { Failure, MachinePart, PartResult } from '../machine-state/part.js';
+import type { Failure, MachinePart, PartResult, PartWarning } from '../machine-state/part.js';
 import type { RunningProgram } from '../daemons/running-program.js';
 import { oneLine } from '../shared/one-line.js';
 import { DatabaseSockets, type SocketsContext } from './database-sockets.js';
@@ -82,7 +82,8 @@ export class DatabasesPart implements MachinePart {
       waited.abort();
       this.context.effects?.expect('The database server is still applying the change.', () => isApplied);
     }
-    return { aim: '', steps: [], failures: [...socketFailures, ...this.listWanted().flatMap(listFailures)] };
+    const failures = [...socketFailures, ...this.listWanted().flatMap(listFailures)];
+    return { aim: '', steps: [], failures, warnings: this.listWanted().flatMap(listWarnings) };
   }
 
   async programs(): Promise<RunningProgram[]> {
@@ -112,6 +113,13 @@ export class DatabasesPart implements MachinePart {
     const trouble = await work(member, { ...wanted, pair: service.wanted.pair, machineId: this.machineId ?? '' });
     return trouble === null ? null : oneLine(trouble, 500);
   }
+}
+
+function listWarnings({ id, memoryFault }: HostedService): PartWarning[] {
+  if (memoryFault === null) return [];
+  const selectSettings: PartWarning['selectSettings'] = ({ databaseServers }) =>
+    databaseServers?.find((server) => server.id === id)?.memoryMegabytes;
+  return [{ message: memoryFault, selectSettings }];
 }
 
 function listFailures(service: HostedService): Failure[] {

@@ -211,6 +211,16 @@ describe('a database service on one node', { timeout: 120_000 }, () => {
       .toEqual([{ bytes: String(256 * 2 ** 20) }]);
   });
 
+  it('warns about more memory than the node has, and still starts after a crash', async () => {
+    const oversized = { memoryMegabytes: 4_194_304 };
+    await apply(oversized);
+    expect.soft(node.warnings).toEqual([expect.stringMatching(/has only \d+ MiB/)]);
+    await node.service.server.kill();
+    expect(await apply(oversized)).toEqual([]);
+    expect(await readOrders()).toEqual([{ item: 'tea' }]);
+    expect([await apply(), node.warnings]).toEqual([[], []]);
+  });
+
   it('starts the server again after a crash', async () => {
     await node.service.server.kill();
     expect(await apply()).toEqual([]);

@@ -9,6 +9,7 @@ import { type AppliedAccounts, applyAccounts } from './accounts/apply-accounts.j
 import type { RunningImport } from './accounts/plan-accounts.js';
 import { Checkpoints } from './checkpoints/checkpoints.js';
 import { PairMember } from './pair/pair-member.js';
+import { describeMemoryShortage } from './server/buffer-pool.js';
 import { MariadbServer, type ServerContext } from './server/mariadb-server.js';
 import type { SqlAccess } from './server/sql.js';
 
@@ -43,6 +44,8 @@ export class HostedService {
   readonly imports = new Map<string, RunningImport>();
   /** Null if the service is no longer on this node. */
   wanted: DatabaseServer | null = null;
+  /** Why the buffer pool does not have the configured size, or null. */
+  memoryFault: string | null = null;
   private readonly loop: WakeableLoop;
   private readonly stopping = new AbortController();
   private condition: Condition = { state: 'starting', detail: '' };
@@ -192,9 +195,20 @@ export class HostedService {
     server.timeZones.updateInBackground((error) => {
       this.context.log.warn('the time zones were not loaded into a database server', { error: messageOf(error) });
     });
-    await server.maintain(wanted).catch((error: unknown) => {
-      this.context.log.warn('the upkeep of a database server failed', { error: messageOf(error) });
+    await server.trimBinaryLog().catch((error: unknown) => {
+      this.context.log.warn('the binary log of a database server was not trimmed', { error: messageOf(error) });
     });
+    await this.resizeBufferPool(wanted);
+  }
+
+  private async resizeBufferPool({ name, memoryMegabytes }: DatabaseServer): Promise<void> {
+    const fault = await this.server.resizeBufferPool(memoryMegabytes).then(
+      () => describeMemoryShortage(memoryMegabytes),
+      (error: unknown) => `MariaDB did not resize its buffer pool: ${messageOf(error)}`,
+    );
+    if (fault !== null && fault !== this.memoryFault)
+      this.context.log.warn('a buffer pool does not have the configured size', { service: name, error: fault });
+    this.memoryFault = fault;
   }
 
   /** Stops the server and keeps its data, because the removal of the service may be undone. */

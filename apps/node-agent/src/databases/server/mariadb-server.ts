@@ -7,6 +7,7 @@ import { HangWatch } from '../../daemons/hang-watch.js';
 import { COSTLY_RESTART, judgeSocketError, type ProbeResult } from '../../daemons/probe.js';
 import type { Clock } from '../../shared/clock.js';
 import { Mutex } from '../../shared/mutex.js';
+import { fitBufferPool } from './buffer-pool.js';
 import { DataDirectory } from './data-directory.js';
 import { PortFilter } from './port-filter.js';
 import { renderServerConfig } from './server-config.js';
@@ -167,13 +168,17 @@ export class MariadbServer {
     if (!(await this.mutex.run(() => this.end('SIGTERM', STOP_SECONDS * 1000)))) await this.kill();
   }
 
-  /** Applies the settings that can change while the server runs, and limits the size of the binary log. */
-  maintain({ memoryMegabytes }: Settings): Promise<void> {
+  trimBinaryLog(): Promise<void> {
     return this.query(async (sql) => {
       const oldestKept = (await sql('SHOW BINARY LOGS')).at(-KEPT_BINARY_LOGS)?.['Log_name'];
       if (typeof oldestKept === 'string') await sql('PURGE BINARY LOGS TO ?', [oldestKept]);
+    });
+  }
+
+  resizeBufferPool(wantedMegabytes: number): Promise<void> {
+    return this.query(async (sql) => {
       const [pool] = await sql('SELECT @@innodb_buffer_pool_size AS bytes');
-      const bytes = memoryMegabytes * 2 ** 20;
+      const bytes = fitBufferPool(wantedMegabytes) * 2 ** 20;
       if (Number(pool?.['bytes']) !== bytes) await sql(`SET GLOBAL innodb_buffer_pool_size = ${bytes}`);
     });
   }

@@ -1,4 +1,4 @@
-import { totalmem } from 'node:os';
+import { fitBufferPool, readNodeMegabytes } from './buffer-pool.js';
 
 export interface ServerSettings {
   /** The service's own directory. */
@@ -32,9 +32,9 @@ max_connections = 1000
 # A connection counts against max_connections before its login, when no limit of a user applies to it yet.
 connect_timeout = 5
 open_files_limit = 65536
-innodb_buffer_pool_size = ${memoryMegabytes}M
+innodb_buffer_pool_size = ${fitBufferPool(memoryMegabytes)}M
 # Versions that know this setting cannot grow the buffer pool beyond it without a restart.
-loose_innodb_buffer_pool_size_max = ${Math.max(memoryMegabytes, Math.floor(totalmem() / 2 ** 20))}M
+loose_innodb_buffer_pool_size_max = ${readNodeMegabytes()}M
 # Otherwise every failed login and dropped connection of a site adds a line to the log.
 log_warnings = 1
 

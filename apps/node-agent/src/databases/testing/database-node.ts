@@ -13,6 +13,7 @@ import type {
 } from '#libs/contracts';
 import { SpawnRunner } from '#libs/host';
 import { hashDatabasePassword } from '#libs/pki';
+import { selectWarnings } from '../../machine-state/changed-concerns.js';
 import type { Failure } from '../../machine-state/part.js';
 import { ImportDirectory } from '../../shared/import-directory.js';
 import { Log } from '../../shared/log.js';
@@ -68,6 +69,8 @@ export class DatabaseNode {
   readonly machineId = ulid();
   readonly clock = createSkippingClock();
   agent: DatabaseAgent;
+  /** The warnings of the last `apply`. */
+  warnings: string[] = [];
   private serviceId = '';
 
   private constructor(
@@ -94,10 +97,12 @@ export class DatabaseNode {
   async apply(server: DatabaseServer, sockets: DatabaseSocket[] = []): Promise<readonly Failure[]> {
     this.serviceId = server.id;
     const sections = { databaseServers: [server], databaseSockets: sockets };
-    const document = { machineId: this.machineId, sections } as MachineState;
+    const document = { machineId: this.machineId, revision: 1, sections } as MachineState;
     await this.agent.part.reconcile(document);
     await this.service.refresh();
-    return (await this.agent.part.reconcile(document)).failures;
+    const { failures, warnings = [] } = await this.agent.part.reconcile(document);
+    this.warnings = selectWarnings(warnings, null, document).map(({ message }) => message);
+    return failures;
   }
 
   report(): ObservedDatabaseServer {
