@@ -6,6 +6,7 @@ import { SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
 import type { WholeCluster } from '../cluster/cluster.js';
 import { SITE, SMS } from '../cluster/layout.js';
 import { UPLOAD_KEY_FILE } from '../cluster/site.js';
+import { chooseBackupTime, scheduledBackupSince } from './backup-schedule.js';
 import {
   arpReply,
   balancedPort,
@@ -67,6 +68,11 @@ const growStore: PlanChange = async ({ api }) => {
   const megabytes = (store?.spec.sizeBytes ?? 0) / 2 ** 20;
   const compare = `df -m --output=size /srv/stores/main | awk 'NR == 2 { print ($1 > ${megabytes} ? "grown" : $1) }'`;
   return change(`stores update main --size ${megabytes + 256}M`, onServer(compare), /grown/);
+};
+
+const scheduleBackup: PlanChange = async (cluster) => {
+  const command = `backups schedules add nightly --time ${await chooseBackupTime(cluster)}`;
+  return change(command, scheduledBackupSince(Date.now()), /started/);
 };
 
 /**
@@ -259,7 +265,7 @@ export const CHANGES: Readonly<Record<KindType, readonly (Change | PlanChange)[]
     change('service-domains add adminer --service adminer --domain db.hosting.example', adminerPage, /Open database/),
     change('service-domains remove adminer', page('/', 'db.hosting.example'), status(404)),
   ],
-  'backup-schedule': 'It shows only at its time, and nodes compare that with their clock once a minute.',
+  'backup-schedule': [scheduleBackup, { command: 'backups schedules remove nightly' }],
   'certificate-authority': 'No node applies it.',
   plan: 'No node applies it.',
   'sms-group': 'No node applies it.',
