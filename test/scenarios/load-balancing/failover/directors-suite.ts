@@ -12,6 +12,7 @@ import type { Suite } from '../../support/scenario.js';
 import { connectionsSurvive } from './connections-survive.js';
 import { ADVERT_MS, DirectorPair } from './director-pair.js';
 import { isolatedDirector } from './isolated-director.js';
+import { regrouping } from './regrouping.js';
 
 /**
  * The limit is generous because an emulated machine is slow. `npm run bench -- takeover` measures the real failover
@@ -130,6 +131,7 @@ export const directorPair: Suite<DirectorPair> = {
       },
     },
     connectionsSurvive,
+    regrouping,
     isolatedDirector,
     {
       name: 'deaf-director',

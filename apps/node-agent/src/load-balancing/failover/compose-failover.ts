@@ -21,6 +21,7 @@ import { FailoverPart } from './failover.part.js';
 import { FailoverWatch } from './failover-watch.js';
 import { PartitionCheck } from './partition-check.js';
 import { ReceiveCheck } from './receive-check.js';
+import { ReloadAnnouncer } from './reload-announcer.js';
 import { RouterCheck } from './router-check.js';
 import { type HeldAddress, RouterProbe } from './router-probe.js';
 import { LifeSigns } from './life-signs.js';
@@ -89,10 +90,18 @@ export function composeFailover(context: FailoverContext): Failover {
     bootId,
     effects: context.effects,
     onChange: onService,
+    onReconfigured: () => void announcer.announceEverywhere(),
+  });
+  const announcer: ReloadAnnouncer = new ReloadAnnouncer({
+    listHeld: () => listHeld(context, part),
+    notifyPeers: () => channel.notifyReconfigured(),
+    network: host.network,
+    clock,
+    log,
   });
   const receiveCheck = new ReceiveCheck({ network: host.network, ownAddresses });
   const ping = (address: string): Promise<boolean> => answersPing(context.dialer, address);
-  const { table, channel } = composeConnections(context, part);
+  const { table, channel } = composeConnections(context, part, announcer);
   const routerCheck = composeRouterCheck(context, part);
   const watch = new FailoverWatch({
     part,
@@ -116,14 +125,19 @@ export function composeFailover(context: FailoverContext): Failover {
   return { part, routerCheck, watch };
 }
 
+function listHeld({ documents }: FailoverContext, part: FailoverPart): readonly OwnAddress[] {
+  const section = documents.current()?.sections?.failover;
+  return section === undefined ? [] : part.carried(section);
+}
+
 function composeRouterCheck(context: FailoverContext, part: FailoverPart): RouterCheck {
   const { host, folder, documents, ownAddresses, roleAddresses, clock, onChange } = context;
   const held = (): HeldAddress[] => {
-    const [section, open] = [documents.current()?.sections?.failover, roleAddresses?.() ?? []];
+    const open = roleAddresses?.() ?? [];
     const ofRoles = ownAddresses().filter(
       ({ device, address }) => device !== 'lo' && open.includes(canonicalAddress(address)),
     );
-    return [...(section === undefined ? [] : part.carried(section)), ...ofRoles].map((one) => ({
+    return [...listHeld(context, part), ...ofRoles].map((one) => ({
       address: canonicalAddress(one.address),
       port: part.portOf(one),
     }));
@@ -140,23 +154,23 @@ function composeRouterCheck(context: FailoverContext, part: FailoverPart): Route
 }
 
 function composeConnections(
-  { host, documents, clock, log }: FailoverContext,
+  context: FailoverContext,
   part: FailoverPart,
+  announcer: ReloadAnnouncer,
 ): { table: ConnectionTable; channel: PeerChannel } {
+  const { host, documents, clock, log } = context;
   const table = new ConnectionTable({
     read: readConnections,
     send: sendSyncEntries,
     daemons: () => host.ipvs.daemons(),
     services: () => documents.current()?.director?.virtualServices ?? [],
-    carried: () => {
-      const section = documents.current()?.sections?.failover;
-      return new Set(section && part.carried(section).map(({ address }) => canonicalAddress(address)));
-    },
+    carried: () => new Set(listHeld(context, part).map(({ address }) => canonicalAddress(address))),
   });
   const channel = new PeerChannel({
     port: PEER_PORT,
     clock,
     log,
+    onPeerReconfigured: () => void announcer.announceHeld(),
     answer: (question) => {
       if (question.kind === 'tell') return table.syncToPeers();
       const groups = documents.current()?.sections?.failover?.groups ?? [];

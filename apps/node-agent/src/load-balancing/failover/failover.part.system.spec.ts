@@ -55,6 +55,7 @@ describe(FailoverPart.name, () => {
       random: () => 0,
       bootId: 'boot',
       onChange: () => undefined,
+      onReconfigured: () => undefined,
     });
     await part.load();
   };
@@ -147,6 +148,20 @@ describe(FailoverPart.name, () => {
     await carry();
     await vi.waitFor(async () => expect(await runs()).toEqual(['started', 'started']));
     expect((await carry()).steps).toEqual([]);
+  });
+
+  it.each([
+    ['restarts', 'an earlier group', [[101], [102]], 'started'],
+    ['only reloads', 'a later group', [[103], [100], [101, 102]], 'told'],
+    ['only reloads', 'the only remaining group', [[101, 102]], 'told'],
+  ])('%s keepalived for a virtual IP that moves to %s', async (_action, _place, hosts, lastRun) => {
+    const toAddress = (last: number) => ({ address: `10.0.0.${last}`, prefixLength: 24 });
+    const toGroup = (ones: number[], index: number) =>
+      sharedGroup({ routerId: 51 + index, addresses: ones.map(toAddress) });
+    await carry(sharedIps({ groups: [[100], [101], [102]].map(toGroup) }));
+    await vi.waitFor(async () => expect(await runs()).toEqual(['started']));
+    await carry(sharedIps({ groups: hosts.map(toGroup) }));
+    await vi.waitFor(async () => expect(await runs()).toEqual(['started', lastRun]));
   });
 
   it("lets keepalived add a virtual IP again that is ahead of the node's own address", async () => {

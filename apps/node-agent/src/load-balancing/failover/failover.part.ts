@@ -43,6 +43,8 @@ export interface FailoverPartOptions extends DaemonContext {
   readonly ownAddresses: () => readonly OwnAddress[];
   /** The network device on the cluster's segment. */
   readonly device: () => string;
+  /** Called after keepalived has been given a changed configuration. */
+  readonly onReconfigured: () => void;
   /** Defaults to the kernel's index. */
   readonly deviceIndexOf?: (device: string) => number;
 }
@@ -147,6 +149,7 @@ export class FailoverPart implements MachinePart {
     const { folder, signs, processes, clock } = this.options;
     await signs.prepare();
     await signs.live();
+    const formerText = this.text;
     const macFailures = await this.configure(section, steps);
     if (await this.daemon.killIfHung()) steps.push('kill keepalived because it has stopped responding');
     await this.stopOnRecreatedDevice(section, steps);
@@ -176,6 +179,7 @@ export class FailoverPart implements MachinePart {
       if (this.macPlaces !== null && macFailures.length === 0)
         await this.virtualMacs.removeLeftovers(this.macPlaces, steps);
     }
+    if (formerText !== null && formerText !== this.text) this.options.onReconfigured();
     return [...failures, ...macFailures];
   }
 
@@ -224,7 +228,7 @@ export class FailoverPart implements MachinePart {
     this.text = text;
     steps.push('write the configuration of keepalived');
     if (needsRestart(formerText, text, this.options.ownAddresses()) && (await this.isRunning())) {
-      steps.push('restart keepalived to move virtual IPs to another interface');
+      steps.push('restart keepalived to move virtual IPs to another interface or group');
       await this.daemon.stop();
     }
   }

@@ -48,6 +48,7 @@ async function pairWith(active: readonly IpvsConnection[], lostRounds = 0) {
       },
     });
     const channel = new PeerChannel({
+      onPeerReconfigured: () => undefined,
       port: spare.address().port,
       answer: () => table.syncToPeers(),
       clock: systemClock,

@@ -11,14 +11,21 @@ import { census, type Census } from './census.js';
 
 /** `tell` asks a director to sync all its connections. `open` asks for its established connections of one group. */
 const question = z.union([z.object({ kind: z.literal('tell') }), z.object({ kind: z.literal('open'), routerId })]);
-/** A null answer means that the request is still being processed. */
-const message = z.union([z.object({ id: z.uuid(), question }), z.object({ id: z.uuid(), answer: census.nullable() })]);
+const message = z.union([
+  z.object({ id: z.uuid(), question }),
+  // A null answer means that the request is still being processed.
+  z.object({ id: z.uuid(), answer: census.nullable() }),
+  // A notice gets no answer.
+  z.object({ notice: z.literal('reconfigured') }),
+]);
 type Question = z.infer<typeof question>;
 type Message = z.infer<typeof message>;
 
 export interface PeerChannelOptions {
   readonly port: number;
   readonly answer: (question: Question) => Promise<Census>;
+  /** Called when another director has changed the configuration of its keepalived. */
+  readonly onPeerReconfigured: () => void;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -75,6 +82,10 @@ export class PeerChannel {
     return [...this.ways.keys()];
   }
 
+  notifyReconfigured(): void {
+    for (const peer of this.peers()) this.send(peer, { notice: 'reconfigured' });
+  }
+
   /** Returns null if the other director did not respond for `patienceMs`. */
   async request(peer: string, asked: Question, patienceMs: number): Promise<Census | null> {
     const { clock } = this.options;
@@ -97,6 +108,10 @@ export class PeerChannel {
   private receive(bytes: Buffer, peer: string): void {
     const datagram = this.ways.has(peer) ? parse(bytes) : null;
     if (datagram === null) return;
+    if ('notice' in datagram) {
+      this.options.onPeerReconfigured();
+      return;
+    }
     const job = this.jobs.get(datagram.id);
     if ('answer' in datagram) this.waiting.get(datagram.id)?.(datagram.answer);
     else if (job === undefined) void this.work(peer, datagram.id, datagram.question);
