@@ -104,6 +104,17 @@ describe(FailoverPart.name, () => {
       expect(await effects.waitForAll()).toEqual([]);
     });
 
+    it.each([
+      ['restarts a standby', ['10.0.0.101'], 'started'],
+      ['only reloads the active director', ['10.0.0.100', '10.0.0.101'], 'told'],
+    ])('%s that already has the address', async (_action, held, lastRun) => {
+      await carry(groupWith('10.0.0.100'));
+      await vi.waitFor(async () => expect(await runs()).toEqual(['started']));
+      addresses.push(...held.map(own));
+      await carry(groupWith('10.0.0.100', '10.0.0.101'));
+      await vi.waitFor(async () => expect(await runs()).toEqual(['started', lastRun]));
+    });
+
     it('does not wait on a standby', async () => {
       await carry(groupWith('10.0.0.100'));
       await carry(groupWith('10.0.0.100', '10.0.0.101'));
