@@ -2,6 +2,12 @@ import { chmod, chown, readdir, readFile, rename, rm, stat, utimes, writeFile } 
 import { type MailFile, type MailPaths, type MailProgram } from '#libs/mail';
 import type { MailGroups } from './mail-directories.js';
 
+/**
+ * Postfix waits until a file is two seconds old, in case someone is still writing it, and uses its former configuration
+ * meanwhile. These files are replaced as a whole, so they are dated back.
+ */
+const POSTFIX_FILE_AGE_MS = 3000;
+
 /** Keeps the files of the mail servers as they were rendered, and writes only those that differ. */
 export class ConfigFiles {
   /** Null until the files of an earlier agent have been read. */
@@ -18,7 +24,12 @@ export class ConfigFiles {
     const written = (this.written ??= await this.readAll());
     for (const [path, { text, reader, reloads }] of files) {
       if (written.get(path) === text) continue;
-      await replaceWithNewerFile(path, text, typeof reader === 'number' ? reader : groups[reader]);
+      await replaceDatedFile(
+        path,
+        text,
+        typeof reader === 'number' ? reader : groups[reader],
+        await this.chooseTime(path),
+      );
       written.set(path, text);
       onChange(reloads);
     }
@@ -32,6 +43,14 @@ export class ConfigFiles {
 
   forget(): void {
     this.written = null;
+  }
+
+  /** Chooses the modification time for the next version of a file. */
+  private async chooseTime(path: string): Promise<Date> {
+    if (path.startsWith(`${this.paths.postfix}/`)) return new Date(Date.now() - POSTFIX_FILE_AGE_MS);
+    // Dovecot and rspamd notice a change only by the time of the file, in whole seconds.
+    const former = await stat(path).catch(() => null);
+    return new Date(Math.max(Date.now(), (former?.mtimeMs ?? 0) + 1000));
   }
 
   private async readAll(): Promise<Map<string, string>> {
@@ -50,10 +69,7 @@ export class ConfigFiles {
   }
 }
 
-/** Dovecot and rspamd notice a change only by the time of the file, in whole seconds. */
-async function replaceWithNewerFile(path: string, text: string, group: number): Promise<void> {
-  const former = await stat(path).catch(() => null);
-  const time = new Date(Math.max(Date.now(), (former?.mtimeMs ?? 0) + 1000));
+async function replaceDatedFile(path: string, text: string, group: number, time: Date): Promise<void> {
   const temporary = path.replace(/[^/]+$/, '+new');
   await rm(temporary, { force: true });
   await writeFile(temporary, text, { mode: 0o600 });

@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { chown, mkdir, readdir, readFile, rename, rm, utimes, writeFile } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
@@ -491,9 +492,19 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
     expect(await session).toBe('ended\n');
   });
 
-  it('sends through a relay if there is one', async () => {
+  it('sends through a relay as soon as the change is confirmed', async () => {
     const relay = { host: ADDRESSES.client, port: 25, encryption: 'none', login: null, sender: '' } as const;
+    const readQueueManagerPid = async () =>
+      execFileSync('ps', ['-o', 'pid=,comm=', '--ppid', String((await listPids())['Postfix'])])
+        .toString()
+        .match(/\d+(?= qmgr)/)?.[0];
+    await expect.poll(readQueueManagerPid, SOON).toBeDefined();
+    const formerPid = await readQueueManagerPid();
+    // Postfix would wait longest for a file that was written at the start of a second.
+    await sleep(1000 - (Date.now() % 1000));
     await rig.apply({ ...section, relay }, [shop, blog]);
+    await rig.effects.waitForAll();
+    expect(await readQueueManagerPid()).not.toBe(formerPid);
     expect(await submit('ada@shop.example', 'friend@without-dns.example', 'by the relay')).toMatch(ACCEPTED);
     await awaitRemote('by the relay');
     await rig.apply(section, [shop, blog]);

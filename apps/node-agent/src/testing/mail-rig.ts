@@ -22,6 +22,7 @@ import {
 } from '#libs/host';
 import type { MailPlaces } from '#libs/mail';
 import type { Term } from '#libs/redundancy';
+import { PendingEffects } from '../machine-state/pending-effects.js';
 import { mailCommands } from '../mail/mail-commands.js';
 import { MailPart } from '../mail/mail.part.js';
 import { systemClock } from '../shared/clock.js';
@@ -68,6 +69,7 @@ export class MailRig {
   readonly world: MailWorld;
   readonly places: MailPlaces;
   readonly stores = new SeenStores();
+  readonly effects = new PendingEffects(systemClock);
   part: MailPart;
   /** How far the agent's clock is ahead. */
   passedMs = 0;
@@ -184,6 +186,7 @@ export class MailRig {
       state: `${this.root}/state`,
       places: this.places,
       stores: this.stores,
+      effects: this.effects,
       directory: new StateDirectory(`${this.root}/agent`),
       network: openNamespaceNetwork(this.world.node),
       device: () => 'eth0',
