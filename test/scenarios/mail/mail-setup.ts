@@ -1,4 +1,5 @@
 import type { Schemas } from '#libs/api-client';
+import { MAIL_PORTS } from '#libs/contracts';
 import { CLIENT, type ScenarioMember } from '../support/machines.js';
 import { eventually, expect, PATIENCE_MS, waitUnless } from '../../../lab/src/checks/expect.js';
 import { APP_SERVERS, type HostingCluster } from '../sites/hosting-cluster.js';
@@ -20,18 +21,8 @@ export async function provideMailService(cluster: HostingCluster): Promise<void>
     expect(changed.status < 300, `the roles of ${server.name}: ${JSON.stringify(changed.body)}`);
   }
   await ca.changeDns('add-a', { host: MAIL.hostName, addresses: [MAIL.address] });
-  await cluster.cli(
-    'sites',
-    'mail-services',
-    'add',
-    'main',
-    '--host-name',
-    MAIL.hostName,
-    '--address',
-    MAIL.address,
-    '--store',
-    'main',
-  );
+  const spec = { hostName: MAIL.hostName, address: MAIL.address, store: 'main' };
+  await cluster.createService('/mail-services', spec, MAIL_PORTS.smtp, /^220 /);
   await untilMailIsProtected(cluster);
 }
 

@@ -73,6 +73,7 @@ export class Group {
     const { warning } = await cluster.api.finish(answer);
     const group = new Group(cluster, `/redundancy-groups/${(answer.body['object'] as { id: string }).id}`, measure);
     // On a slow host, the voters may need longer to start than an operation waits.
+    if (warning !== null) measure(`the first clients of the identities are not checked, because: ${warning}`);
     for (const regular of warning === null ? regulars : [])
       expectEqual(await group.servers(regular), [regular.name, regular.name], 'the first clients of a new identity');
     return group;

@@ -2,6 +2,7 @@ import { chmod, chown, copyFile, mkdir, mkdtemp, rm, rmdir, symlink, writeFile }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
+import { DATABASE_PORT } from '#libs/contracts';
 import { EXPORT_ROOT } from '#libs/storage';
 import { BIND_MOUNT_AGENT } from '../../../lab/src/cluster/agent.js';
 import type { LabMachine } from '../../../lab/src/index.js';
@@ -76,6 +77,18 @@ export class HostingCluster {
     const answer = await this.nodes.api.call('POST', path, body);
     if (answer.status !== 201) await this.nodes.api.finish(answer);
     return answer.body['object'] as View;
+  }
+
+  /** Creates the service `main`. Unless its operation warns, its server must greet the very first connection. */
+  async createService(path: string, spec: { readonly address: string }, port: number, greeting: RegExp): Promise<void> {
+    const { nodes } = this;
+    const { warning } = await nodes.api.run('POST', path, { body: { name: 'main', spec } });
+    if (warning !== null) {
+      nodes.place.say(`  The first connection to ${spec.address} is not checked, because: ${warning}`);
+      return;
+    }
+    const answer = await nodes.run(APP_SERVERS[2], 'bash', '-c', `head --bytes 30 </dev/tcp/${spec.address}/${port}`);
+    expect(greeting.test(answer), `the first connection to ${spec.address} got "${answer}"`);
   }
 
   /** Creates the site `NAME.example`, with a database and a database user of the same name. */
@@ -175,10 +188,8 @@ export class HostingCluster {
     if (hostsStore) await this.#hostStore(path);
     else await this.create('/stores', { name: 'main', spec: { kind: 'external', servers: [CLIENT.ipv4], path } });
     await this.create('/certificate-authorities', { name: 'pebble', spec: this.ca.spec });
-    await this.create('/database-services', {
-      name: 'main',
-      spec: { nodeId: nodes.nodeId(first), standbyNodeId: nodes.nodeId(second), address: DATABASE_ADDRESS },
-    });
+    const pair = { nodeId: nodes.nodeId(first), standbyNodeId: nodes.nodeId(second), address: DATABASE_ADDRESS };
+    await this.createService('/database-services', pair, DATABASE_PORT, /MariaDB/);
     const archive = await fetchWordpressArchive(join(nodes.place.projectDir, '.state'));
     await copyFile(archive, join(this.directory, 'imports/wordpress.tar.gz'));
     await this.untilDatabaseIsProtected();
