@@ -165,6 +165,8 @@ const SUBMISSION = [
   'smtpd_relay_restrictions=permit_sasl_authenticated,reject',
   'smtpd_sender_restrictions=$own_sender',
   'smtpd_recipient_restrictions=$known_recipient',
+  // Nothing needs the name of a client that logs in, and a slow reverse lookup would delay its greeting.
+  'smtpd_peername_lookup=no',
   // All sites of an app server come from one address.
   'smtpd_client_connection_count_limit=80',
 ].map((setting) => `-o ${setting}`);

@@ -8,6 +8,7 @@ import type { StoreStates } from '../storage/store-states.js';
 import { mailCommands } from './mail-commands.js';
 import { watchMailPorts } from './mail-ports.js';
 import { MailPart, type MailPartOptions } from './mail.part.js';
+import { ResolverWatch } from './resolver-watch.js';
 
 const PLACES = {
   run: '/run/directorate-mail',
@@ -40,6 +41,7 @@ export function mailFeature(
     host: host.sites,
     runner: new SpawnRunner(),
     processes: new BackgroundProcesses(),
+    resolvers: new ResolverWatch(clock),
     findPortConflict: watchMailPorts(Object.values(MAIL_PORTS), host.sites, clock),
   };
   const part = new MailPart(options);

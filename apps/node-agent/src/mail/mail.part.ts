@@ -23,10 +23,12 @@ import { MailServers, type MailServersOptions, type MailTrouble } from './mail-s
 import { toMailSite } from './mail-sites.js';
 import { MailboxJobs } from './mailbox-jobs.js';
 import { MailboxUsage } from './mailbox-usage.js';
+import type { ResolverWatch } from './resolver-watch.js';
 import { SingleService, type SingleServiceOptions } from './single/single-service.js';
 
 export interface MailPartOptions extends MailServersOptions, MailConfigurationOptions, SingleServiceOptions {
   readonly stores: StoreStates;
+  readonly resolvers: Pick<ResolverWatch, 'findSilence'>;
   /** Names a program that has one of the mail ports, or returns null. */
   readonly findPortConflict: () => Promise<string | null>;
 }
@@ -208,14 +210,16 @@ export class MailPart implements MachinePart {
     if (trouble !== null) return { state: trouble.isStarting ? 'starting' : 'failed', detail: trouble.reason };
     if (!this.isHolder && !this.single.isWanted) return { state: 'standby', detail: '' };
     if (!this.holder.isActive) return { state: 'starting', detail: 'Postfix is starting.' };
+    return { state: 'serving', detail: this.describeDegradation() ?? '' };
+  }
+
+  /** Says why clients get less than they should from servers that run. None of this moves the role. */
+  private describeDegradation(): string | null {
+    if (this.holder.isQueueFull) return 'The queue has almost no free space, so mail is being refused.';
     const sessionLimit = imapSessionLimitOf(readNodeSize());
-    if (!this.holder.isQueueFull && this.servers.imapSessionCount >= SESSIONS_WARNING_SHARE * sessionLimit)
-      return {
-        state: 'serving',
-        detail: `Almost all of the ${sessionLimit} IMAP sessions that this node allows are open.`,
-      };
-    const detail = this.holder.isQueueFull ? 'The queue has almost no free space, so mail is being refused.' : '';
-    return { state: 'serving', detail };
+    if (this.servers.imapSessionCount >= SESSIONS_WARNING_SHARE * sessionLimit)
+      return `Almost all of the ${sessionLimit} IMAP sessions that this node allows are open.`;
+    return this.options.resolvers.findSilence();
   }
 
   /** The programs wait for a store that is in a failover, as they would on any other node. */

@@ -434,6 +434,27 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
     await expect.poll(retry, { ...SOON, interval: 2000 }).toMatchObject({ total: 0 });
   });
 
+  it('greets mail clients while the resolver is silent', async () => {
+    const silence =
+      'add table ip silent; add chain ip silent in { type filter hook input priority 0; }; add rule ip silent in udp dport 53 drop';
+    expect(await rig.world.runClient(['nft', silence])).toBe('');
+    // A reverse lookup of the client would take ten seconds.
+    const dialogue = await rig.world.runClient([
+      'swaks',
+      '-s',
+      ADDRESSES.mail,
+      '-p',
+      '587',
+      '-q',
+      'banner',
+      '--timeout',
+      '8',
+    ]);
+    await rig.world.runClient(['nft', 'delete table ip silent']);
+    expect(dialogue).toContain(`220 ${HOST_NAME}`);
+    expect(dialogue).not.toContain('Timeout');
+  });
+
   it('says that mail is being refused while the store of the queue is full', async () => {
     const home = `${rig.places.stores}/main/directorate-mail`;
     const readDetail = async () => ((rig.passedMs += 60_000), await rig.serve(), rig.part.report().mailServer?.detail);

@@ -194,6 +194,8 @@ export class MailRig {
       host: new SharedSites(runner),
       runner,
       processes: new ProcessesInNamespace(this.world.node),
+      // This process is outside the namespace, so it cannot ask the node's resolver.
+      resolvers: { findSilence: () => null },
       // No other program runs in the namespace.
       findPortConflict: () => Promise.resolve(null),
       clock: this.clock,
