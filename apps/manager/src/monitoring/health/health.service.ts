@@ -14,6 +14,7 @@ import { readLeftOutIds } from '../../fleet/rehearsal/left-out.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { RedisRuns } from '../../platform/redis/redis-runs.js';
 import { RedisWatchdog } from '../../platform/redis/redis-watchdog.js';
+import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.js';
 import { RoleStatus } from '../../redundancy/roles/status/role-status.js';
 import { roleViews } from '../../redundancy/roles/status/role-views.js';
 import { voterTroubles } from '../../redundancy/roles/status/voter-views.js';
@@ -21,6 +22,7 @@ import { isGateway } from '../../sms/configuration/documents/sms-section.js';
 import { SmsStatus } from '../../sms/status/sms-status.js';
 import { WriteProbe } from '../probes/write-probe.js';
 import { judgeChanges } from './change-conditions.js';
+import { excuseHandover } from './handovers.js';
 import type { HealthView } from './health.dto.js';
 import {
   ignoreAppServersInMaintenance,
@@ -136,20 +138,34 @@ export class HealthService {
     const databases = isReported(({ databaseServers }) => databaseServers)
       ? [...(await this.databases.read()).values()]
       : [];
-    const mail = machines.some(({ roles }) => roles.includes('mail')) ? await this.mail.read() : null;
+    const mail = machines.some((one) => one.roles.includes('mail')) ? await this.mail.read() : null;
     const startingIds = new Set(
       [...databases, mail].flatMap((one) => (one?.availability.state === 'starting' ? one.service.id : [])),
     );
+    const { roles, voters } = isReported(({ writerRoles }) => writerRoles)
+      ? await this.readRoles()
+      : { roles: [], voters: [] };
+    const nodes = this.reports.readFor(machines);
+    const excuse = (roleId: string, condition: Condition | null): Condition[] => {
+      const role = roles.find(({ id }) => id === roleId);
+      return condition === null ? [] : [excuseHandover(condition, role, nodes)];
+    };
     return {
       ...(hasHosting ? await this.readHosting(machines, leftOutIds) : {}),
       databases: databases
         .filter(({ service }) => !leftOutIds.has(service.id))
-        .flatMap((one) => judgeDatabaseService(one, this.clock.now(), startingIds.has(one.service.id)) ?? []),
-      dns: machines.some(({ roles }) => roles.includes('dns')) ? judgeDns(this.reports.readFor(machines)) : [],
-      mail: mail === null || leftOutIds.has(mail.service.id) ? [] : [judgeMail(mail, startingIds.has(mail.service.id))],
+        .flatMap((one) =>
+          excuse(one.service.id, judgeDatabaseService(one, this.clock.now(), startingIds.has(one.service.id))),
+        ),
+      dns: machines.some((one) => one.roles.includes('dns')) ? judgeDns(nodes) : [],
+      mail:
+        mail === null || leftOutIds.has(mail.service.id)
+          ? []
+          : excuse(mail.service.id, judgeMail(mail, startingIds.has(mail.service.id))),
       sms: machines.some(isGateway) && !this.rehearsal.isOn ? judgeSms(await this.sms.read()) : [],
       redundancy: [
-        ...(isReported(({ writerRoles }) => writerRoles) ? await this.readRedundancy(startingIds) : []),
+        ...roles.flatMap((role) => excuse(role.id, judgeRole(role, startingIds.has(role.id)))),
+        ...voters,
         ...(isReported(({ failover }) => failover?.groups) ? await this.readVirtualIps() : []),
       ],
     };
@@ -169,16 +185,11 @@ export class HealthService {
     return (await this.failover.listAddressFaults()).map((reason) => ({ state: 'degraded', reason }));
   }
 
-  private async readRedundancy(startingIds: ReadonlySet<string>): Promise<Condition[]> {
+  private async readRoles(): Promise<{ roles: readonly WriterRoleView[]; voters: Condition[] }> {
     const snapshot = await this.roles.snapshot();
     const roles = roleViews(snapshot);
-    if (roles.length === 0) return [];
-    return [
-      ...roles.map((role): Condition =>
-        startingIds.has(role.id) ? { state: 'degraded', reason: `${role.name} is starting.` } : judgeRole(role),
-      ),
-      ...voterTroubles(snapshot).map((reason) => ({ state: 'degraded' as const, reason })),
-    ];
+    const troubles = roles.length === 0 ? [] : voterTroubles(snapshot);
+    return { roles, voters: troubles.map((reason) => ({ state: 'degraded', reason })) };
   }
 }
 

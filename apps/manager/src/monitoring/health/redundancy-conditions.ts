@@ -5,7 +5,11 @@ import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.
 type Role = Pick<WriterRoleView, 'name' | 'kind' | 'state' | 'reason' | 'holder' | 'unprotectedReasons'>;
 
 /** A role is down whenever no node serves it, even during a failover, and degraded while no node could take over. */
-export function judgeRole({ name, kind, state, reason, holder, unprotectedReasons }: Role): Condition {
+export function judgeRole(
+  { name, kind, state, reason, holder, unprotectedReasons }: Role,
+  isFirstStart = false,
+): Condition {
+  if (isFirstStart) return { state: 'degraded', reason: `${name} is starting.` };
   if (state === 'active') {
     if (unprotectedReasons.length === 0) return { state: 'up', reason };
     const why = unprotectedReasons.join(' ');
