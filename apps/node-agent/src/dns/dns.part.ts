@@ -127,8 +127,9 @@ function listWarnings({ isServing, fault, failedZones }: ObservedNameServer): Pa
     const message = fault === null ? 'The name server is still starting.' : `name server: ${fault}`;
     return [{ message, selectSettings: ({ dns }) => dns, isPending: fault === null }];
   }
-  return failedZones.map(({ id, message }) => ({
-    message: `The name server has not loaded the zone: ${message}`,
+  // Overlapping operations of several customers can share one answer, so it does not quote the zone's error.
+  return failedZones.map(({ id }) => ({
+    message: "The name server has refused a changed zone. The zone's status says why.",
     selectSettings: ({ dns }) => dns?.zones.find((zone) => zone.id === id),
   }));
 }

@@ -156,7 +156,9 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
       { id: bad.id, message: expect.stringMatching(/line \d.*address/) as string },
     ]);
     expect([await first.dig('shop.example'), await first.dig('blog.example')]).toEqual(['192.0.2.3', '192.0.2.5']);
-    expect(await first.listWarnings()).toContainEqual(expect.stringMatching(/line \d.*address/));
+    expect(await first.listWarnings()).toContain(
+      "The name server has refused a changed zone. The zone's status says why.",
+    );
     // The owner of the blog is not warned about the zones of other sites.
     await serve(first, [blog, bad, tooLong]);
     expect(await first.listWarnings()).toEqual([]);
