@@ -7,7 +7,7 @@ import type { DirectorPair } from './director-pair.js';
 const [FIRST, SECOND] = [virtualIp('ipv4', 74), virtualIp('ipv4', 75)];
 const NO_PREFERENCE = { spec: { preferredDirectorId: null } };
 /** Longer than an agent and keepalived repeat an announcement. */
-const ANNOUNCING_MS = 7000;
+const ANNOUNCING_MS = 10_000;
 
 async function untilHeld(pair: DirectorPair, director: ScenarioMember, address: string): Promise<void> {
   const isHeld = async (): Promise<boolean> => (await pair.run(director, `ip -o addr show to ${address}`)) !== '';

@@ -17,8 +17,8 @@ const NOTICE_PAUSES_MS = [100, 900, 2000];
 
 /**
  * Announces the virtual IPs again after any director has changed keepalived's configuration. The directors do that at
- * different times. Meanwhile, the last one can take over a VRRP instance that the others no longer have, and draw the
- * router to itself. When it drops that instance too, keepalived on the real holder sees no reason for an announcement.
+ * different times. A director that is late can take over a VRRP instance which the others have removed, so the router
+ * learns its MAC. When it removes that instance too, keepalived on the real holder sends no gratuitous ARP.
  */
 export class ReloadAnnouncer {
   private isAnnouncing = false;
@@ -26,12 +26,12 @@ export class ReloadAnnouncer {
   constructor(private readonly options: ReloadAnnouncerOptions) {}
 
   async announceEverywhere(): Promise<void> {
-    // Agents of release 0.3 send no notices, so this director does not wait for one.
-    void this.announceHeld();
     for (const pauseMs of NOTICE_PAUSES_MS) {
       await this.options.clock.sleep(pauseMs);
       this.options.notifyPeers();
     }
+    // Agents of release 0.3 send no notices. By now, keepalived has released the addresses that it no longer holds.
+    await this.announceHeld();
   }
 
   async announceHeld(): Promise<void> {
