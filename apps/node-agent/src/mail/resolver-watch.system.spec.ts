@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { decode, encode } from 'dns-packet';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { systemClock } from '../shared/clock.js';
+import { createSkippingClock } from '../testing/skipping-clock.js';
 import { ResolverWatch } from './resolver-watch.js';
 
 const PATIENT = { timeout: 60_000, interval: 100 };
@@ -28,6 +29,14 @@ describe(ResolverWatch.name, { timeout: 120_000 }, () => {
     await expect.poll(() => watch.findSilence() ?? '', PATIENT).toContain(resolver.address);
     resolver.isSilent = false;
     await expect.poll(() => watch.findSilence(), PATIENT).toBeNull();
+  });
+
+  it('forgets a silence from an earlier time as the holder', async () => {
+    const clock = createSkippingClock();
+    const watch = new ResolverWatch(clock, [(await startResolver(true)).address]);
+    await expect.poll(() => watch.findSilence(), PATIENT).not.toBeNull();
+    clock.skip(3_600_000);
+    expect(watch.findSilence()).toBeNull();
   });
 
   it('reports nothing while a second resolver answers', async () => {

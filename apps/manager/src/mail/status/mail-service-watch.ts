@@ -46,7 +46,7 @@ function toAlarm({ service: { id, name }, holder, reason, queuedCount }: MailCon
     const hint = '"directorate mail services list" shows the current state.';
     return { ...common, severity: 'error', message: `The mail service ${name} is not available. ${reason}`, hint };
   }
-  const hint = '"directorate mail queue" shows their senders, and why they wait.';
+  const hint = '"directorate mail queue" shows the waiting messages, with their senders and reasons.';
   const trouble = holder.report?.mailServer?.detail ?? '';
   if (trouble !== '') return { ...common, severity: 'error', message: trouble, hint };
   if ((queuedCount ?? 0) < LONG_QUEUE) return null;

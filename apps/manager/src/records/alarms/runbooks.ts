@@ -446,12 +446,13 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     ],
   },
   'mail-service': {
-    meaning: 'No node runs the mail service, or its queue is long or full.',
+    meaning: 'No node runs the mail service, its DNS resolvers are silent, or its queue is long or full.',
     effect:
       "While no node runs it, nobody can read or send mail, and PHP's mail() fails. Other servers keep their messages and try again.",
     steps: [
       'Read the reason with "directorate mail services list". If it names missing packages, install them on that node.',
       "If another program uses a mail port, stop that program. It is often Debian's own postfix or dovecot service.",
+      'If no DNS resolver answers, repair the resolver, or add a second one to /etc/resolv.conf on the mail nodes.',
       'For a long queue, run "directorate mail queue". If one mailbox sends spam, change its password.',
     ],
   },
