@@ -19,14 +19,14 @@ export interface PartFailure extends Failure {
 }
 
 /**
- * A problem that keeps clients from getting a change, such as a server that cannot start. Unlike a failure, it holds
- * nothing up: the change's operation succeeds with this warning.
+ * A problem that keeps clients from getting a change, such as a server that cannot start. Unlike with a failure, the
+ * document counts as applied, and the change's operation succeeds with this warning.
  */
 export interface PartWarning {
   readonly message: string;
-  /** Selects the settings that are not in force. Only an operation that changes them gets the warning. */
+  /** Selects the settings that are not in force. The warning is only for a document that changes them. */
   readonly selectSettings: (sections: DocumentSections) => unknown;
-  /** True if the problem should end without the admin, so that the operation waits for that. */
+  /** True if the problem should end without the admin, so that the node waits for that before it answers. */
   readonly isPending?: boolean;
 }
 
