@@ -73,6 +73,11 @@ describe(rollUp.name, () => {
     });
   });
 
+  it('gives a reason once if two parts have it', () => {
+    const moving = { state: 'degraded', reason: 'mail-main is being handed over.' } as const;
+    expect(rollUp(queue, { mail: [moving], redundancy: [moving] }).reason).toBe(moving.reason);
+  });
+
   it('is unknown until another node has taken over, and when no node reports', () => {
     expect(rollUp(queue, { nodes: weighSilentNodes([silent('d1'), up]), services: [silent('d1')] }).state).toBe(
       'unknown',

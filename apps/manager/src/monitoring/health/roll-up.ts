@@ -31,12 +31,12 @@ export function worstOf(conditions: readonly Condition[]): Condition {
   const problems = listProblems(conditions);
   const [worst] = problems;
   if (worst === undefined) return { state: 'up', reason: 'Everything is up.' };
-  const reasons = problems.slice(0, REASONS_MAX).map(({ reason }) => reason);
-  if (problems.length === 1) return { state: worst.state, reason: worst.reason };
-  const more = problems.length > REASONS_MAX ? ` And ${problems.length - REASONS_MAX} more.` : '';
+  const reasons = [...new Set(problems.map(({ reason }) => reason))];
+  if (reasons.length === 1) return { state: worst.state, reason: worst.reason };
+  const more = reasons.length > REASONS_MAX ? ` And ${reasons.length - REASONS_MAX} more.` : '';
   return {
     state: worst.state,
-    reason: reasons.map(endSentence).join(' ') + more,
+    reason: reasons.slice(0, REASONS_MAX).map(endSentence).join(' ') + more,
   };
 }
 
