@@ -10,7 +10,7 @@ const NOTICE_MS = 90_000;
 const readBackup = async ({ api }: WholeCluster): Promise<Schemas['StoreView']['status']['backup'] | undefined> =>
   (await api.byName<Schemas['StoreView']>('/stores', 'main'))?.status.backup;
 
-/** Waits for the day's backup, and returns the next minute as the servers' time of day. */
+/** Waits until today's backup is done, and returns the servers' time one minute from now, as HH:MM. */
 export async function chooseBackupTime(cluster: WholeCluster): Promise<string> {
   await enableSftpBackups(cluster);
   await until("the day's backup", async () => {

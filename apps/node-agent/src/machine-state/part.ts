@@ -24,9 +24,9 @@ export interface PartFailure extends Failure {
  */
 export interface PartWarning {
   readonly message: string;
-  /** Selects the settings that are not in force. The warning is only for a document that changes them. */
+  /** Returns the settings that the problem affects. A document gets the warning only if it changes them. */
   readonly selectSettings: (sections: DocumentSections) => unknown;
-  /** True if the problem should end without the admin, so that the node waits for that before it answers. */
+  /** True for a temporary problem, such as a server that is starting. The operation first waits for it to end. */
   readonly isPending?: boolean;
 }
 

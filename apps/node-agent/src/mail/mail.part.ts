@@ -213,7 +213,7 @@ export class MailPart implements MachinePart {
     return { state: 'serving', detail: this.describeDegradation() ?? '' };
   }
 
-  /** Says why clients get less than they should from servers that run. None of this moves the role. */
+  /** Says why the service is degraded although its servers run, or returns null. These faults cause no failover. */
   private describeDegradation(): string | null {
     if (this.holder.isQueueFull) return 'The queue has almost no free space, so mail is being refused.';
     const sessionLimit = imapSessionLimitOf(readNodeSize());
