@@ -104,7 +104,7 @@ export function loadBalancingFeature(
     managesAddress: (_device, address) => failover.watch.isShared(address),
     exports: {
       ipvsTable: () => director.table.view().table,
-      electedAddresses: () => failover.watch.listHeld(),
+      electedAddresses: () => failover.listHeld().map(({ address }) => address),
       findSide: (address: string) => failover.watch.findSide(address),
       hearsOtherDirector: () => failover.watch.hearsOtherDirector(),
     },

@@ -55,6 +55,8 @@ export interface Failover {
   readonly part: FailoverPart;
   readonly watch: FailoverWatch;
   readonly routerCheck: RouterCheck;
+  /** The shared virtual IPs that this director holds at this moment. */
+  readonly listHeld: () => readonly OwnAddress[];
 }
 
 const PROGRAM = '/usr/sbin/keepalived';
@@ -122,7 +124,7 @@ export function composeFailover(context: FailoverContext): Failover {
     isElsewhere: (held) => part.isHeldElsewhere(held),
     document: () => documents.current(),
   });
-  return { part, routerCheck, watch };
+  return { part, routerCheck, watch, listHeld: () => listHeld(context, part) };
 }
 
 function listHeld({ documents }: FailoverContext, part: FailoverPart): readonly OwnAddress[] {

@@ -139,12 +139,6 @@ export class FailoverWatch {
     };
   }
 
-  /** The shared virtual IPs that this director holds at this moment. */
-  listHeld(): string[] {
-    const section = this.section();
-    return section === undefined ? [] : this.options.part.carried(section).map(({ address }) => address);
-  }
-
   findSide(address: string): PartitionState {
     const side = this.options.partitionCheck.state();
     return side !== 'neutral' && this.isShared(address) ? side : 'neutral';
