@@ -9,7 +9,7 @@ import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import type { Condition } from '../../fleet/observations/machine-condition.js';
 import { CurrentObservations } from '../../fleet/observations/current-observations.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
-import { Reports } from '../../fleet/node-reports/reports.js';
+import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { readLeftOutIds } from '../../fleet/rehearsal/left-out.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { RedisRuns } from '../../platform/redis/redis-runs.js';
@@ -151,7 +151,7 @@ export class HealthService {
       return condition === null ? [] : [excuseHandover(condition, role, nodes)];
     };
     return {
-      ...(hasHosting ? await this.readHosting(machines, leftOutIds) : {}),
+      ...(hasHosting ? await this.readHosting(machines, nodes, leftOutIds) : {}),
       databases: databases
         .filter(({ service }) => !leftOutIds.has(service.id))
         .flatMap((one) =>
@@ -171,12 +171,13 @@ export class HealthService {
     };
   }
 
-  private async readHosting(machines: readonly Machine[], leftOutIds: ReadonlySet<string>): Promise<PartConditions> {
+  private async readHosting(
+    machines: readonly Machine[],
+    members: readonly ReportingNode[],
+    leftOutIds: ReadonlySet<string>,
+  ): Promise<PartConditions> {
     const maintenanceIds = new Set(machines.filter(({ isInMaintenance }) => isInMaintenance).map(({ id }) => id));
-    const nodes = ignoreAppServersInMaintenance(
-      await this.reports.addSiteIds(this.reports.readFor(machines)),
-      maintenanceIds,
-    );
+    const nodes = ignoreAppServersInMaintenance(await this.reports.addSiteIds(members), maintenanceIds);
     const conditions = await readHostingConditions(this.transactor.reader, nodes, this.clock.now(), leftOutIds);
     return { ...conditions, uploads: judgeUploads(nodes) };
   }
