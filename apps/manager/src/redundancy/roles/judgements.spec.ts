@@ -148,6 +148,15 @@ describe(roleViews.name, () => {
     const [role] = roleViews(sceneOf(given));
     expect([role?.state, role?.holder?.name, role?.isProtected]).toEqual(expected);
   });
+
+  it('does not count on a former holder whose last report is from before the failover', () => {
+    const [role] = roleViews(sceneOf({ a: { ageMs: 4000 }, b: TOOK_OVER }));
+    expect(role).toMatchObject({ isProtected: false, unprotectedReasons: ['a has not reported since it lost mail.'] });
+    expect(role?.candidates).toMatchObject([
+      { name: 'a', state: 'unknown', isReady: false },
+      { name: 'b', state: 'active', isReady: true },
+    ]);
+  });
 });
 
 describe('a standby that is behind', () => {

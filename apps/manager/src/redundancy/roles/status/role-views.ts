@@ -174,12 +174,23 @@ const troubleText = (node: string, { name }: WriterRole, trouble: string): strin
 
 function candidateView(snapshot: RolesSnapshot, role: WriterRole, candidate: RoleCandidate): RoleCandidateView {
   const { machineId, name, rank } = candidate;
+  if (isSuperseded(snapshot, role, machineId)) {
+    const reason = `${name} has not reported since it lost ${role.name}.`;
+    return { nodeId: machineId, name, rank, state: 'unknown', isReady: false, reason };
+  }
   const reason = whyUnready(snapshot, role, candidate);
   const { state = 'unknown', delay } = roleReportIn(snapshot, machineId, role.id) ?? {};
   const view: RoleCandidateView = { nodeId: machineId, name, rank, state, isReady: reason === null, reason };
   if (delay !== undefined)
     view.delay = state === 'active' ? delay : `${name} must catch up before it can serve ${role.name}. ${delay}`;
   return view;
+}
+
+/** Whether the node's last report says that it serves the role, although another node has won the role since. */
+function isSuperseded(snapshot: RolesSnapshot, role: WriterRole, machineId: string): boolean {
+  const own = roleReportIn(snapshot, machineId, role.id);
+  const latest = decisiveReport(snapshot, role);
+  return own?.state === 'active' && latest !== undefined && latest.epoch > own.epoch && latest.holderId !== machineId;
 }
 
 function whyUnready(snapshot: RolesSnapshot, role: WriterRole, { machineId, name }: RoleCandidate): string | null {
