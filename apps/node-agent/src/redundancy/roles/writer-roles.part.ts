@@ -27,6 +27,7 @@ const FILE = 'role-addresses.json';
  * own timer, so that slow parts of the agent cannot delay it.
  */
 const REPAIR_MS = 500;
+const STOPPING = 'Its agent is stopping.';
 
 export interface WriterRolesPartOptions {
   readonly folder: StateDirectory;
@@ -94,8 +95,16 @@ export class WriterRolesPart implements MachinePart {
     return this.elector?.nodesWithoutLink(id) ?? [];
   }
 
+  /**
+   * The manager relies on the last report for some seconds after the agent has stopped. So a node that has handed a
+   * role over does not call itself ready to take it back.
+   */
   report(): ObservedWriterRole[] | undefined {
-    return this.own.length === 0 ? undefined : this.elector?.report();
+    if (this.own.length === 0) return undefined;
+    const leftIds = new Set(this.own.filter((role) => this.isHandedOver?.(role) === true).map(({ id }) => id));
+    return this.elector
+      ?.report()
+      .map((one) => (leftIds.has(one.id) && one.state === 'standby' ? { ...one, trouble: STOPPING } : one));
   }
 
   /** Releases the roles that this node holds, so that other nodes need not wait for the lease to expire. */

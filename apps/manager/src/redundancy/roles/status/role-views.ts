@@ -186,11 +186,13 @@ function candidateView(snapshot: RolesSnapshot, role: WriterRole, candidate: Rol
   return view;
 }
 
-/** Whether the node's last report says that it serves the role, although another node has won the role since. */
+/** Whether the node's last report says that it holds the role, although another node has won the role since. */
 function isSuperseded(snapshot: RolesSnapshot, role: WriterRole, machineId: string): boolean {
   const own = roleReportIn(snapshot, machineId, role.id);
   const latest = decisiveReport(snapshot, role);
-  return own?.state === 'active' && latest !== undefined && latest.epoch > own.epoch && latest.holderId !== machineId;
+  return (
+    own?.holderId === machineId && latest !== undefined && latest.epoch > own.epoch && latest.holderId !== machineId
+  );
 }
 
 function whyUnready(snapshot: RolesSnapshot, role: WriterRole, { machineId, name }: RoleCandidate): string | null {
