@@ -200,7 +200,7 @@ export async function composeAgent(agentContext: AgentContext): Promise<Agent> {
     onChange: wakeReporter,
   });
   const leaveCluster = new LeaveCluster({ ...context, reconciler, services });
-  const leaveRequest = new LeaveRequest({ identity, copyCheck, queue: () => queue, wakeReporter });
+  const leaveRequest = new LeaveRequest({ identity, copyCheck, queue: () => queue, wakeReporter, clock });
   const reporter = await composeReporter(context, {
     features,
     reportFeatures: (reportContext: ReportContext) => collectReport(features, reportContext),

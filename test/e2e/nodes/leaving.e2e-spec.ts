@@ -2,9 +2,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { ulid } from 'ulid';
+import { leavingNewsKey } from '#libs/contracts';
 import { AgentProcess } from '../harness/agent-process.js';
 import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
+import { HandMachine } from '../harness/hand-machine.js';
 
 let dir: string;
 let cluster: TestCluster;
@@ -85,5 +88,23 @@ describe('a node that is asked locally to leave', () => {
     });
     expect(await agent.ask('directorate-agent leave')).toContain('has left the cluster');
     expect(await member()).toBeNull();
+  });
+});
+
+describe('a node whose agent is older than 0.4', () => {
+  it.each([
+    ['right', 0],
+    ['a day ahead', 86_400_000],
+  ])('is not removed for a request from before it joined, if its clock is %s', async (_clock, aheadMs) => {
+    const requestId = ulid(Date.now() + aheadMs - 60_000);
+    const node = await HandMachine.join(cluster.manager, cluster.stores, `old-${aheadMs}`, ['app-server']);
+    const redis = await node.connect();
+    const at = new Date(Date.now() + aheadMs).toISOString();
+    await node.report(redis, node.machineReport({ at, leaveRequest: requestId }));
+    const readNews = async (): Promise<unknown> => JSON.parse((await redis.get(leavingNewsKey(node.id))) ?? 'null');
+    await expect.poll(readNews, { timeout: 30_000 }).toMatchObject({ requestId });
+    expect(await readNews()).toMatchObject({ state: 'refused', text: expect.stringContaining('before') as string });
+    expect((await cluster.admin.get(`/nodes/${node.id}`)).status).toBe(200);
+    await node.leave();
   });
 });

@@ -3,6 +3,10 @@ import { ulid } from 'ulid';
 import type { CopyCheck } from '../identity/copy-check.js';
 import type { IdentityStore } from '../identity/identity.store.js';
 import type { QueueConnection } from '../queue/queue-connection.js';
+import type { Clock } from '../shared/clock.js';
+
+/** The command `leave` asks for the progress twice a second. After this long a silence, it counts as interrupted. */
+const ABANDONED_MS = 10_000;
 
 /** The state of an admin's request to leave, as the running agent reports it. */
 export type LeaveProgress =
@@ -17,23 +21,28 @@ export interface LeaveRequestOptions {
   readonly copyCheck: Pick<CopyCheck, 'reason'>;
   readonly queue: () => QueueConnection;
   readonly wakeReporter: () => void;
+  readonly clock: Pick<Clock, 'monotonicMs'>;
 }
 
 /**
  * Asks the manager to remove this node. The manager removes it from all services first, then sends the leave command.
+ * A manager that has restarted acts on every request that it finds in a report, so a request is reported only while the
+ * admin's command waits for it.
  */
 export class LeaveRequest {
   private id: string | null = null;
+  private awaitedAtMs = -Infinity;
 
   constructor(private readonly options: LeaveRequestOptions) {}
 
   /** The request ID to include in reports. Null if there is no request. */
   current(): string | null {
-    return this.id;
+    return this.options.clock.monotonicMs() - this.awaitedAtMs < ABANDONED_MS ? this.id : null;
   }
 
   submit(): string {
-    this.id ??= ulid();
+    this.id = ulid();
+    this.awaitedAtMs = this.options.clock.monotonicMs();
     this.options.wakeReporter();
     return this.id;
   }
@@ -44,9 +53,13 @@ export class LeaveRequest {
   }
 
   async progress(): Promise<LeaveProgress> {
-    const { identity, copyCheck, queue } = this.options;
+    const { identity, copyCheck, queue, clock } = this.options;
     const member = identity.member();
-    if (member === null) return { state: 'gone' };
+    if (member === null) {
+      this.withdraw();
+      return { state: 'gone' };
+    }
+    this.awaitedAtMs = clock.monotonicMs();
     const { isConnected, lastFault, isExpelled } = queue().status();
     const held = copyCheck.reason();
     // A clone must not ask to be removed: it has the same identity as the node that its disk came from, so the cluster

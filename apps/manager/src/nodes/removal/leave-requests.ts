@@ -1,9 +1,11 @@
 import { Injectable, Logger, type OnApplicationShutdown, type OnModuleInit } from '@nestjs/common';
+import { decodeTime } from 'ulid';
 import { LEAVING_NEWS_SECONDS, type LeavingNews, leavingNewsKey } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { ReportNews } from '../../fleet/observations/report-news.js';
 import type { Operation } from '../../records/operations/operation.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
+import { Clock } from '../../platform/config/clock.js';
 import { RedisRuns } from '../../platform/redis/redis-runs.js';
 import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
@@ -28,12 +30,13 @@ export class LeaveRequests implements OnModuleInit, OnApplicationShutdown {
     private readonly removals: RemovalStart,
     private readonly operations: OperationsService,
     private readonly runs: RedisRuns,
+    private readonly clock: Clock,
   ) {}
 
   onModuleInit(): void {
-    this.news.listen((machineId, { leaveRequest }) => {
+    this.news.listen((machineId, { leaveRequest, at }) => {
       if (leaveRequest === undefined || this.running.has(machineId)) return;
-      const work = this.publishProgress(machineId, leaveRequest)
+      const work = this.publishProgress(machineId, leaveRequest, at)
         // A failed attempt is retried when the node's next report arrives.
         .catch((error: unknown) =>
           this.logger.warn(`Cannot process the leave request of node ${machineId}, will retry: ${messageOf(error)}`),
@@ -47,8 +50,10 @@ export class LeaveRequests implements OnModuleInit, OnApplicationShutdown {
     await Promise.all(this.running.values());
   }
 
-  private async publishProgress(machineId: string, requestId: string): Promise<void> {
-    const answer = this.answers.get(requestId) ?? (await this.begin(machineId));
+  private async publishProgress(machineId: string, requestId: string, reportedAt: string): Promise<void> {
+    // Both times are from the node's clock, which may differ from the manager's.
+    const ageMs = Date.parse(reportedAt) - decodeTime(requestId);
+    const answer = this.answers.get(requestId) ?? (await this.begin(machineId, ageMs));
     this.answers.set(requestId, answer);
     const news = 'refusal' in answer ? refused(answer.refusal) : newsOf(await this.operations.get(answer.operationId));
     const text = JSON.stringify({ requestId, ...news } satisfies LeavingNews);
@@ -56,10 +61,13 @@ export class LeaveRequests implements OnModuleInit, OnApplicationShutdown {
   }
 
   /** Starts the removal of the node. If a removal is already running, returns that removal's operation instead. */
-  private async begin(machineId: string): Promise<Answer> {
+  private async begin(machineId: string, requestAgeMs: number): Promise<Answer> {
     const [known] = (await this.tasks.running(machineId)).filter(({ kind }) => kind === 'remove');
     if (known !== undefined) return known;
-    const { name } = await this.machines.get(machineId);
+    const { name, joinedAt } = await this.machines.get(machineId);
+    // Agents before release 0.4 keep reporting a request after their node has left and joined again.
+    if (joinedAt !== null && requestAgeMs > this.clock.now().getTime() - joinedAt.getTime())
+      return { refusal: `The request to leave is from before ${name} joined the cluster. Run the command again.` };
     const actor = { ...SYSTEM_ACTOR, userName: `root on ${name}` };
     try {
       const query = { force: false, drainSeconds: DRAIN_SECONDS, dryRun: false };
