@@ -2,9 +2,14 @@ import { giveOwnFolders } from '../../../../lab/src/machines/own-folders.js';
 import { heartbeatAddress as publicAddress } from '../../redundancy/role-cluster.js';
 import { expect, expectEqual } from '../../../../lab/src/checks/expect.js';
 import type { Scenario } from '../../support/scenario.js';
-import { FIRST, MEMBERS, ROUTER, SERVER, type TwoNetworks, VIRTUAL_IP } from './two-networks.js';
+import { FIRST, MEMBERS, ROUTER, SECOND, SERVER, type TwoNetworks, VIRTUAL_IP } from './two-networks.js';
 
-/** Counts incoming packets. Of what nodes send each other, only VRRP and requests for a resync may be public. */
+const DIRECTORS = `{ ${publicAddress(FIRST)}, ${publicAddress(SECOND)} }`;
+
+/**
+ * Counts incoming packets. Of what nodes send each other, only VRRP, the directors' pings along its path and requests for a resync
+ * may be public.
+ */
 const capture = (isServer: boolean): string => `table ip capture {
   chain in {
     type filter hook prerouting priority -400;
@@ -12,6 +17,7 @@ const capture = (isServer: boolean): string => `table ip capture {
     iifname eth0 ip daddr ${VIRTUAL_IP} counter comment "requests"
     iifname eth0 ip daddr 224.0.0.81 udp dport 8848 counter comment "sync"
     ip protocol 112 accept
+    ip saddr ${DIRECTORS} ip daddr ${DIRECTORS} icmp type { echo-request, echo-reply } accept
     ip daddr 10.86.1.0/24 udp dport 8848 accept
     iifname eth1 ${isServer ? '' : `ip daddr != ${VIRTUAL_IP}`} ip saddr != ${publicAddress(ROUTER)} counter comment "public"
   }
