@@ -71,6 +71,7 @@ export const TWO_NODES: Tour = {
         'directorate-agent vote-alone': {
           on: 'spare-1',
           before: async (hosts) => {
+            await hosts.waitFor(`directorate redundancy roles | grep -E '^mail +active +spare-1 '`);
             await hosts.powerOn('mail-1');
             await hosts.waitFor('directorate redundancy handover mail mail-1 --wait');
             await loseHolder(hosts);
