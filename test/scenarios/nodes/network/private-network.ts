@@ -7,8 +7,8 @@ import { FIRST, MEMBERS, ROUTER, SECOND, SERVER, type TwoNetworks, VIRTUAL_IP } 
 const DIRECTORS = `{ ${publicAddress(FIRST)}, ${publicAddress(SECOND)} }`;
 
 /**
- * Counts incoming packets. Of what nodes send each other, only VRRP, the directors' pings along its path and requests for a resync
- * may be public.
+ * Counts incoming packets. Of what nodes send each other, only VRRP, the directors' pings along its path and requests
+ * for a resync may be public.
  */
 const capture = (isServer: boolean): string => `table ip capture {
   chain in {
