@@ -5,7 +5,7 @@ import type { IdentityStore } from '../identity/identity.store.js';
 import type { QueueConnection } from '../queue/queue-connection.js';
 import type { Clock } from '../shared/clock.js';
 
-/** The command `leave` asks for the progress twice a second. After this long a silence, it counts as interrupted. */
+/** `directorate-agent leave` polls twice a second. If it has not polled for this long, it was interrupted. */
 const ABANDONED_MS = 10_000;
 
 /** The state of an admin's request to leave, as the running agent reports it. */

@@ -51,7 +51,7 @@ export class LeaveRequests implements OnModuleInit, OnApplicationShutdown {
   }
 
   private async publishProgress(machineId: string, requestId: string, reportedAt: string): Promise<void> {
-    // Both times are from the node's clock, which may differ from the manager's.
+    // A request's ID contains the time at which the node made it. Its age is right even if that node's clock is wrong.
     const ageMs = Date.parse(reportedAt) - decodeTime(requestId);
     const answer = this.answers.get(requestId) ?? (await this.begin(machineId, ageMs));
     this.answers.set(requestId, answer);
