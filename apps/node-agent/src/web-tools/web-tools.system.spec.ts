@@ -3,31 +3,33 @@ import { connect } from 'node:tls';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { BackgroundProcesses } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
+import { createDaemonHome } from '../daemons/daemon.js';
+import { selectWarnings } from '../machine-state/changed-concerns.js';
 import { documentOf } from '../testing/machine-rig.js';
 import { canServe, WebRig } from '../testing/web-rig.js';
 import { TOOL_PROGRAMS } from './tool-programs.js';
 import { ToolServer } from './tool-server.js';
-import { createDaemonHome } from '../daemons/daemon.js';
+import { WebToolsPart } from './web-tools.part.js';
 
 const DOMAIN = 'db.hosting.example';
 
 describe.runIf(canServe)('a web tool on an app server', { timeout: 180_000 }, () => {
   let rig: WebRig;
 
+  const createOptions = () => ({
+    processes: new BackgroundProcesses(),
+    clock: rig.clock,
+    random: Math.random,
+    bootId: 'boot',
+    onChange: () => undefined,
+    port: rig.port,
+    places: rig.places,
+    databaseSockets: `${rig.root}/db`,
+  });
+
   function createServer(program = TOOL_PROGRAMS.adminer): ToolServer {
-    const { port, places, clock, root } = rig;
-    const context = {
-      processes: new BackgroundProcesses(),
-      clock,
-      random: Math.random,
-      bootId: 'boot',
-      onChange: () => undefined,
-    };
-    return new ToolServer('adminer', program, createDaemonHome(root, context), {
-      port,
-      places,
-      databaseSockets: `${root}/db`,
-    });
+    const options = createOptions();
+    return new ToolServer('adminer', program, createDaemonHome(rig.root, options), options);
   }
 
   beforeAll(async () => {
@@ -67,5 +69,22 @@ describe.runIf(canServe)('a web tool on an app server', { timeout: 180_000 }, ()
     rig.port.sandboxObstacle = undefined;
     await rig.port.addUser({ name: 'backup-admin', uid: 29_998 });
     await expect(createServer().prepare({})).rejects.toThrow('Give backup-admin another ID');
+  });
+
+  it('warns the change that turns on a tool that cannot run, and no later change', async () => {
+    const member = { clusterId: 'cluster', caPem: '', endpoints: { addresses: ['192.0.2.1'], apiPort: 8443 } };
+    const part = new WebToolsPart({ ...createOptions(), state: `${rig.root}/tools`, member: () => member });
+    const webTools = { adminer: { domains: [DOMAIN], key: 'a key', tls: null } };
+    const turnedOn = documentOf(2, { sections: { webTools } });
+    const unrelated = documentOf(3, { sections: { webTools, sites: { served: [] } } });
+    rig.port.sandboxObstacle = 'bubblewrap is too old';
+
+    const { failures, warnings = [] } = await part.reconcile(turnedOn);
+
+    expect(failures).toEqual([]);
+    expect(selectWarnings(warnings, documentOf(1), turnedOn)).toMatchObject([
+      { message: 'Adminer runs only in a sandbox, and bubblewrap is too old' },
+    ]);
+    expect(selectWarnings(warnings, turnedOn, unrelated)).toEqual([]);
   });
 });
