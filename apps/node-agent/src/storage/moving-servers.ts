@@ -2,6 +2,8 @@ import type { MountedStore } from '#libs/contracts';
 import type { MountPort } from '#libs/host';
 import { mountAt, serverOf, usedAt } from '#libs/storage';
 
+const REDIRECT_ATTEMPTS = 10;
+
 /** Keeps open files working when a store moves to another NFS server. */
 export class MovingServers {
   constructor(private readonly mounts: Pick<MountPort, 'list' | 'reaches' | 'redirect'>) {}
@@ -21,10 +23,21 @@ export class MovingServers {
     const present = serverOf(mount.source);
     for (const server of source.servers) {
       if (!(await this.mounts.reaches(server))) continue;
-      // Redirecting needs Linux 5.14. On older kernels, programs with open files wait until they are killed.
-      await this.mounts.redirect(present, server).catch(() => undefined);
+      await this.redirectOpenFiles(present, server);
       return store;
     }
     return { ...store, source: { ...source, servers: [present], version } };
+  }
+
+  /** If every attempt fails, as it does before Linux 5.14, programs with open files wait until they are killed. */
+  private async redirectOpenFiles(from: string, to: string): Promise<void> {
+    for (let attempt = 1; attempt <= REDIRECT_ATTEMPTS; attempt++) {
+      try {
+        await this.mounts.redirect(from, to);
+        return;
+      } catch {
+        // A redirect times out while the kernel waits to reconnect to the old address.
+      }
+    }
   }
 }

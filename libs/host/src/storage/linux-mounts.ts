@@ -1,5 +1,5 @@
 import { readFileSync, realpathSync } from 'node:fs';
-import { mkdir, readdir, readFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { createConnection, isIPv6 } from 'node:net';
 import { posix } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
@@ -21,11 +21,11 @@ import type { CommandRunner } from '../command/command-runner.js';
 import { atOnce } from '../files/at-once.js';
 import { missingPackagesOf } from '../command/installed.js';
 import { preventDirectoryDelegations } from './delegations.js';
+import { NfsTransports } from './nfs-transports.js';
 import { areAllStalled } from './stalled-connections.js';
 import type { MountAnswer, MountPort, DiskSpace } from './storage-ports.js';
 import { errorOutputOf } from '../command/command-failed.js';
 
-const TRANSPORTS = '/sys/kernel/sunrpc/xprt-switches';
 const REACH_MS = 2000;
 const QUESTIONS_MS = 5000;
 /** The timeout for mount(8). Mounting from a dead server hangs for a very long time, whatever the mount options say. */
@@ -61,8 +61,11 @@ export async function unmount(runner: CommandRunner, target: string, isLazy = fa
 export class LinuxMounts implements MountPort {
   /** Mount points whose check did not exit even when killed. No further check is started for them. */
   private readonly lost = new Set<string>();
+  private readonly transports: NfsTransports;
 
-  constructor(private readonly runner: CommandRunner) {}
+  constructor(private readonly runner: CommandRunner) {
+    this.transports = new NfsTransports(runner);
+  }
 
   missingPackages(): Promise<readonly string[]> {
     return missingPackagesOf(USING_PROGRAMS);
@@ -123,15 +126,8 @@ export class LinuxMounts implements MountPort {
     return areAllStalled((await this.runner.run({ program: 'ss', args })).stdout);
   }
 
-  async redirect(from: string, to: string): Promise<void> {
-    for (const group of await readdir(TRANSPORTS)) {
-      for (const transport of await readdir(`${TRANSPORTS}/${group}`).catch(() => [])) {
-        const path = `${TRANSPORTS}/${group}/${transport}/dstaddr`;
-        if ((await readFile(path, 'utf8').catch(() => '')).trim() !== from) continue;
-        // Write from a child process, because the write blocks while the kernel tries to connect.
-        await this.runner.run({ program: 'tee', args: [path], stdin: `${to}\n`, timeoutMs: MOUNT_MS });
-      }
-    }
+  redirect(from: string, to: string): Promise<void> {
+    return this.transports.redirect(from, to);
   }
 
   async fsidAt(server: string, path: string): Promise<string | null> {

@@ -107,7 +107,10 @@ export interface MountPort {
   reaches(server: string): Promise<boolean>;
   /** Whether this node has no NFS connection on which the server acknowledges data. */
   isStalled(server: string): Promise<boolean>;
-  /** Reconnects the NFS connections to `from` to the address `to`, which may be the same. Open files stay open. */
+  /**
+   * Reconnects the NFS connections to `from` to the address `to`, which may be the same. Open files stay open. It can
+   * time out while the kernel is trying to connect, and may then be repeated.
+   */
   redirect(from: string, to: string): Promise<void>;
   /** Returns the fsid of an export without mounting it, or null if the server does not report it. */
   fsidAt(server: string, path: string): Promise<string | null>;
