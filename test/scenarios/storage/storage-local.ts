@@ -28,18 +28,17 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   // This scenario sends no requests to the sites, so their service is not needed.
   await removeSiteService(cluster, SITES_ADDRESS);
 
-  // With the usual mount options, a failed lookup is cached for up to a minute.
+  // A node remembers a failed lookup for a second. With the usual mount options, it would be up to a minute.
   const note = `${html(first)}/note`;
   await eventually('the directory on the other node', PATIENCE_MS, async () => {
     return (await asUser(b, first.uid, `test -w ${html(first)} && test ! -e ${note}`))[0] === 0;
   });
   await asUser(a, first.uid, `echo hello > ${note}`);
-  expectEqual(
-    (await asUser(b, first.uid, `cat ${note}`))[1],
-    'hello',
-    'what was written at one node, read at the other',
-  );
-  measure(`a file of ${NODE_A.name} is there at the first look of ${NODE_B.name}, which had just missed it`);
+  expectEqual((await asUser(b, first.uid, `sleep 1 && cat ${note}`))[1], 'hello', 'a file that was just missed');
+  const other = `${html(first)}/other`;
+  await asUser(a, first.uid, `echo hello > ${other}`);
+  expectEqual((await asUser(b, first.uid, `cat ${other}`))[1], 'hello', 'a new file, read at once at the other node');
+  measure(`${NODE_B.name} sees a new file of ${NODE_A.name} at once, or after a second if it had just missed it`);
 
   const owner = (await asUser(b, first.uid, `stat -c '%u %g' ${note}`))[1];
   expectEqual(owner, `${first.uid} ${first.uid}`, 'the owner of the file');
