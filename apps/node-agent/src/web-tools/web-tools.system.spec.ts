@@ -72,7 +72,8 @@ describe.runIf(canServe)('a web tool on an app server', { timeout: 180_000 }, ()
   });
 
   it('warns the change that turns on a tool that cannot run, and no later change', async () => {
-    const member = { clusterId: 'cluster', caPem: '', endpoints: { addresses: ['192.0.2.1'], apiPort: 8443 } };
+    const endpoints = { addresses: ['192.0.2.1'], redisPort: 7379, apiPort: 7443, sequence: 1 };
+    const member = { clusterId: 'cluster', caPem: '', endpoints };
     const part = new WebToolsPart({ ...createOptions(), state: `${rig.root}/tools`, member: () => member });
     const webTools = { adminer: { domains: [DOMAIN], key: 'a key', tls: null } };
     const turnedOn = documentOf(2, { sections: { webTools } });
