@@ -1,6 +1,6 @@
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { DomainError } from '#libs/errors';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { LabError } from '../../../lab/src/errors.js';
@@ -14,7 +14,7 @@ import { renderSummary } from './summary.js';
 type Work = () => Promise<unknown>;
 
 let stateDir: string;
-/** `up DIRECTORY`, `down`, and the name of each scenario that starts. */
+/** `up`, `down`, and the name of each scenario that starts. */
 let events: string[];
 let timings: Timing[];
 
@@ -40,7 +40,8 @@ function suite(scenarios: Scenario<null>[], bringUps: Work[] = []): Suite<null> 
     covers: [],
     scenarios,
     async up(place) {
-      events.push(`up ${basename(place.stateDir)}`);
+      events.push('up');
+      await writeFile(join(place.stateDir, 'agent.log'), events.join(', '));
       await bringUps.shift()?.();
       return null;
     },
@@ -75,7 +76,7 @@ describe('clusters', () => {
       scenario('e'),
     ];
     const lines = await summarize(suite(scenarios));
-    expect(events.join(', ')).toBe('up scenarios, a, b, down, up scenarios, c, d, down, up scenarios, e, down');
+    expect(events.join(', ')).toBe('up, a, b, down, up, c, d, down, up, e, down');
     expect(lines.at(-1)).toBe('5 passed, 0 failed');
   });
 
@@ -85,7 +86,7 @@ describe('clusters', () => {
     await summarize(
       suite([scenario('a', [waitForB], concurrent), scenario('b', [waitInVain], concurrent), scenario('c')]),
     );
-    expect(events.join(', ')).toBe('up scenarios, a, b, down, up scenarios-2, b, c, down');
+    expect(events.join(', ')).toBe('up, a, b, down, up, b, c, down');
   });
 
   it('repeats a failed bring-up once, and lists it as flaky', async () => {
@@ -96,7 +97,7 @@ describe('clusters', () => {
   it('fails the scenarios of a cluster that fails to come up twice, and goes on', async () => {
     const broken = suite([scenario('a'), scenario('b')], [waitInVain, waitInVain]);
     const lines = await summarize(broken, suite([scenario('c')]));
-    expect(events.join(', ')).toBe('up scenarios, up scenarios-2, up scenarios-3, c, down');
+    expect(events.join(', ')).toBe('up, up, up, c, down');
     expect(lines.at(-1)).toBe('1 passed, 2 failed');
   });
 
@@ -114,13 +115,38 @@ describe('clusters', () => {
     };
     await runner.run([suite([scenario('a')], [stop])]);
     await stopping;
-    expect(events).toEqual(['up scenarios', 'down', 'stopped']);
+    expect(events).toEqual(['up', 'down', 'stopped']);
   });
 
   it('takes the cluster down once when it is stopped, and brings up no other', async () => {
     const runner = createRunner();
     await runner.run([suite([scenario('a', [() => runner.stop().then(waitInVain)]), scenario('b')])]);
-    expect(events).toEqual(['up scenarios', 'a', 'down']);
+    expect(events).toEqual(['up', 'a', 'down']);
+  });
+});
+
+describe('the logs of a failure', () => {
+  const listKept = (): Promise<string[]> => readdir(join(stateDir, 'scenarios-failed'));
+  const readKept = (name: string): Promise<string> =>
+    readFile(join(stateDir, 'scenarios-failed', name, 'agent.log'), 'utf8');
+
+  it('outlast the next run, with one directory for each attempt', async () => {
+    await summarize(suite([scenario('a', [waitInVain, waitInVain])]));
+    await summarize(suite([scenario('b')]));
+    expect(await listKept()).toEqual(['a', 'a-repeated']);
+    expect([await readKept('a'), await readKept('a-repeated')]).toEqual(['up', 'up, a, down, up']);
+  });
+
+  it('are kept for a cluster that does not come up', async () => {
+    await summarize(suite([scenario('a')], [waitInVain]));
+    expect(await listKept()).toEqual(['a']);
+  });
+
+  it('replace those of an earlier failure of the same scenario', async () => {
+    await summarize(suite([scenario('a', [breakInvariant])]));
+    await summarize(suite([scenario('a', [breakInvariant])]));
+    expect(await listKept()).toEqual(['a']);
+    expect(await readKept('a')).toBe('up, a, down, up');
   });
 });
 
@@ -138,7 +164,7 @@ describe('a scenario that runs out of time', () => {
     ['several waits at once', () => together([waitInVain(), waitInVain()])],
   ])('is repeated on a fresh cluster and listed as flaky: %s', async (_, work) => {
     const lines = await summarize(suite([scenario('a', [work]), scenario('b')]));
-    expect(events.join(', ')).toBe('up scenarios, a, down, up scenarios-2, a, b, down');
+    expect(events.join(', ')).toBe('up, a, down, up, a, b, down');
     expect(lines.slice(-2)).toEqual([expect.stringMatching(/^flaky: a: .+$/), '2 passed, 0 failed']);
   });
 
@@ -161,7 +187,7 @@ describe('a wrong result', () => {
     ['a check whose error is swallowed', () => breakInvariant().catch(() => undefined)],
   ])('is never repeated: %s', async (_, work) => {
     const lines = await summarize(suite([scenario('a', [work]), scenario('b')]));
-    expect(events.join(', ')).toBe('up scenarios, a, down, up scenarios-2, b, down');
+    expect(events.join(', ')).toBe('up, a, down, up, b, down');
     expect(lines.slice(-2)).toEqual([expect.stringMatching(/^✗ a: .*two holders/s), '1 passed, 1 failed']);
   });
 });
@@ -173,7 +199,7 @@ it('reports the time limits of a core scenario, and does not enforce them', asyn
     await eventually('the drain', 0, () => Promise.resolve(answers.shift()), 0);
   };
   expect((await summarize(suite([scenario('core', [slow])]))).at(-1)).toBe('1 passed, 0 failed');
-  expect(events).toEqual(['up scenarios', 'core', 'down']);
+  expect(events).toEqual(['up', 'core', 'down']);
   expect(timings).toMatchObject([
     { what: 'the outage', ms: 2, limitMs: 1 },
     { what: 'the drain', limitMs: 0 },

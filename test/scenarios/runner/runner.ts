@@ -1,5 +1,5 @@
-import { mkdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { mkdir, rename, rm } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { messageOf } from '#libs/errors';
 import { runAttempt, type Timing } from '../../../lab/src/checks/attempt.js';
 import { isOutOfTime } from '../../../lab/src/checks/failures.js';
@@ -8,7 +8,7 @@ import type { Failure, RunReport, RunStep, ScenarioResult } from './summary.js';
 
 export interface RunnerOptions {
   readonly projectDir: string;
-  /** Each cluster gets a directory in here. */
+  /** The cluster's directory, and those of failed clusters, are in here. */
   readonly stateDir: string;
   /** The scenarios whose time limits are reported to `onTiming` and not enforced. */
   readonly core: readonly string[];
@@ -36,6 +36,10 @@ function describeFailure(errors: readonly unknown[], traces: string): Failure {
   };
 }
 
+function nameAttempt({ scenario, retryReasons }: Job): string {
+  return retryReasons.length === 0 ? scenario.name : `${scenario.name}-repeated`;
+}
+
 /** Removes and returns the next scenario from the queue, together with the scenarios that run at the same time. */
 function takeRound(queue: Job[]): Job[] {
   const count = queue.findIndex(
@@ -48,11 +52,14 @@ function takeRound(queue: Job[]): Job[] {
 export class ScenarioRunner {
   readonly #steps: RunStep[] = [];
   readonly #results: ScenarioResult[] = [];
-  #keptDirectories = 0;
   #isStopped = false;
   #takeDown: () => Promise<void> = () => Promise.resolve();
 
   constructor(private readonly options: RunnerOptions) {}
+
+  get #clusterDir(): string {
+    return join(this.options.stateDir, 'scenarios');
+  }
 
   async run(suites: readonly Suite<unknown>[]): Promise<RunReport> {
     for (const suite of suites) {
@@ -88,17 +95,22 @@ export class ScenarioRunner {
     const { cluster } = started;
     let takingDown: Promise<void> | undefined;
     this.#takeDown = () => (takingDown ??= this.#takeClusterDown(suite, cluster));
-    try {
-      await this.#runRounds(suite, cluster, queue);
-    } finally {
-      await this.#takeDown();
-    }
+    const failedAttempt = await this.#runRounds(suite, cluster, queue).finally(this.#takeDown);
+    if (failedAttempt !== undefined) await this.#keepLogs(failedAttempt);
+  }
+
+  /** Moves the directory of a cluster that is down to a place where later clusters and runs do not overwrite it. */
+  async #keepLogs(attemptName: string): Promise<void> {
+    const keptDir = join(this.options.stateDir, 'scenarios-failed', attemptName);
+    await rm(keptDir, { recursive: true, force: true });
+    await mkdir(dirname(keptDir), { recursive: true });
+    await rename(this.#clusterDir, keptDir);
+    this.options.say(`The logs are in ${keptDir}`);
   }
 
   async #bringUp(suite: Suite<unknown>, queue: readonly Job[]): Promise<{ cluster: unknown } | { failure: Failure }> {
     const { projectDir, say, core } = this.options;
-    const directory = this.#keptDirectories === 0 ? 'scenarios' : `scenarios-${this.#keptDirectories + 1}`;
-    const stateDir = join(this.options.stateDir, directory);
+    const stateDir = this.#clusterDir;
     say(`Bring up the cluster of ${suite.name}, in ${stateDir}`);
     const begunMs = performance.now();
     let cluster: unknown;
@@ -113,27 +125,26 @@ export class ScenarioRunner {
     const failure = describeFailure(errors, '');
     say(`The cluster did not come up: ${failure.details}`);
     if (cluster !== undefined) await this.#takeClusterDown(suite, cluster);
-    this.#keptDirectories += 1;
+    if (queue[0] !== undefined) await this.#keepLogs(nameAttempt(queue[0]));
     return { failure };
   }
 
   /**
    * Runs scenarios on one cluster until the first failure. A failed scenario can leave the cluster in a state that
-   * would make other scenarios fail too.
+   * would make other scenarios fail too. Returns the name of the attempt that failed, if any.
    */
-  async #runRounds(suite: Suite<unknown>, cluster: unknown, queue: Job[]): Promise<void> {
+  async #runRounds(suite: Suite<unknown>, cluster: unknown, queue: Job[]): Promise<string | undefined> {
     while (!this.#isStopped) {
       const round = takeRound(queue);
+      const attemptNames = round.map(nameAttempt);
       const outcomes = await Promise.all(round.map((job) => this.#runJob(suite, cluster, job)));
       queue.unshift(...round.filter((_, index) => outcomes[index] === 'repeat'));
-      if (outcomes.some((outcome) => outcome !== 'passed')) {
-        // The next cluster gets another directory, so that these logs stay.
-        this.#keptDirectories += 1;
-        return;
-      }
+      const failedAttempt = attemptNames.find((_, index) => outcomes[index] !== 'passed');
+      if (failedAttempt !== undefined) return failedAttempt;
       const isSpoiled = round.some(({ scenario }) => scenario.spoilsCluster === true);
-      if (isSpoiled || queue[0] === undefined || queue[0].scenario.needsFreshCluster === true) return;
+      if (isSpoiled || queue[0] === undefined || queue[0].scenario.needsFreshCluster === true) break;
     }
+    return undefined;
   }
 
   async #runJob(suite: Suite<unknown>, cluster: unknown, job: Job): Promise<'passed' | 'repeat' | 'failed'> {
