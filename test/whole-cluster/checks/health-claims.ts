@@ -25,7 +25,8 @@ const SERVICES: Readonly<Record<ClientKind, { readonly parts: readonly string[];
   dns: { parts: ['services', 'dns'], usualMs: QUICK_MS },
   mail: { parts: ['mail', 'storage'], usualMs: SLOW_MS },
   inbox: { parts: ['mail', 'storage'], usualMs: SLOW_MS },
-  change: { parts: ['changes', 'redundancy'], usualMs: QUICK_MS },
+  // The manager makes one change at a time. In User-Mode Linux, its first ones take five seconds without any fault.
+  change: { parts: ['changes', 'redundancy'], usualMs: SLOW_MS },
 };
 
 const hasFailed = ({ failure, fromMs, toMs }: Attempt): boolean => failure !== null || toMs - fromMs > SLOW_MS;

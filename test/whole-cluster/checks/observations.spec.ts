@@ -103,6 +103,20 @@ describe('findWrongHealth', () => {
     expect(findWrongHealth(up, [...stuck, login(40_000, 4000, 'refused')])).toHaveLength(1);
   });
 
+  it('accepts "up" from a manager that has just started, unless its first change counts as failed', () => {
+    const refused = everySecond('change', () => true).slice(0, 45);
+    const first = (ms: number): Attempt => ({
+      kind: 'change',
+      key: '',
+      fromMs: 45_000,
+      toMs: 45_000 + ms,
+      failure: null,
+    });
+    const up = [{ atMs: 46_000, state: 'up', reason: '', troubledParts: [] }];
+    expect(findWrongHealth(up, [...refused, first(7000)])).toEqual([]);
+    expect(findWrongHealth(up, [...refused, first(12_000)])).toEqual([expect.stringContaining('was not served')]);
+  });
+
   it('reports "down" only if every client was served', () => {
     const down = [{ atMs: 45_000, state: 'down', reason: 'No store.', troubledParts: ['storage', 'sms'] }];
     expect(findWrongHealth(down, outage)).toEqual([]);
