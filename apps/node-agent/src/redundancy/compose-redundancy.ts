@@ -135,6 +135,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     nodesWithoutLink: (role) => roles.nodesWithoutLink(role),
     isAssigned: (address) =>
       context.ownAddresses().some((one) => one.device !== 'lo' && canonicalAddress(one.address) === address),
+    repairAddresses: () => roles.repair(),
   });
   const standbyData: StandbyDataNode = new StandbyDataNode({
     ...context,

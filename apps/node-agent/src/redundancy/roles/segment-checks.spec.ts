@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, it } from 'vitest';
 import type { WriterRole } from '#libs/contracts';
 import type { RoleDriver, Term } from '#libs/redundancy';
@@ -43,16 +44,22 @@ it.each<[string, Partial<typeof WELL>, string]>([
     machineId: () => 'a',
     nodesWithoutLink: () => withoutLink,
     isAssigned: () => false,
+    repairAddresses: () => Promise.resolve(),
   });
   const trouble = await checks.around(READY).standBy(ROLE, { holderId: null, epoch, record: null, isKnown: true });
   expect(trouble ?? 'ready').toContain(verdict);
   expect(checks.hasNoLink(ROLE)).toBe(!links.includes(0));
 });
 
+const MISSING = `The address ${ALIAS} is not on an interface with a link. See the agent's log for the cause.`;
+
 it.each([
-  [true, null],
-  [false, `The address ${ALIAS} is not on an interface with a link. See the agent's log for the cause.`],
-])('reports a holder as healthy only if it has its address (%s)', async (isAssigned, trouble) => {
+  { when: 'has its address', isPresent: true, repair: 'fails', trouble: null },
+  { when: 'has lost its address, and can put it back', isPresent: false, repair: 'works', trouble: null },
+  { when: 'has lost its address, and the repair changes nothing', isPresent: false, repair: 'idles', trouble: MISSING },
+  { when: 'has lost its address, and the repair fails', isPresent: false, repair: 'fails', trouble: MISSING },
+])('judges a holder that $when', async ({ isPresent, repair, trouble }) => {
+  let isAssigned = isPresent;
   const checks = new SegmentChecks({
     network: { probeNeighbour: () => Promise.resolve(null), routeTo: () => Promise.resolve(null) },
     baseAddresses: () => [{ device: 'eth0', address: '10.0.0.1', prefixLength: 24, mac: null }],
@@ -60,6 +67,11 @@ it.each([
     machineId: () => 'a',
     nodesWithoutLink: () => [],
     isAssigned: () => isAssigned,
+    repairAddresses: async () => {
+      await nextTurn();
+      if (repair === 'fails') throw new Error('No such device');
+      isAssigned = repair === 'works';
+    },
   });
   const serving = { serve: () => Promise.resolve(null) } as unknown as RoleDriver;
   expect(await checks.around(serving).serve(ROLE, {} as Term)).toBe(trouble);

@@ -1,7 +1,7 @@
 import type { WriterRole } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
 import type { NetworkPort } from '#libs/host';
-import type { RoleDriver } from '#libs/redundancy';
+import type { RoleAddress, RoleDriver } from '#libs/redundancy';
 import type { OwnAddress } from '../../machine/machine-facts.js';
 import type { Heartbeat } from '../heartbeats/heartbeats.js';
 
@@ -15,6 +15,8 @@ export interface SegmentChecksOptions {
   readonly nodesWithoutLink: (role: WriterRole) => readonly string[];
   /** Whether the address, in canonical form, is on a device that has a link. */
   readonly isAssigned: (address: string) => boolean;
+  /** Puts back the addresses of roles that another program has removed. */
+  readonly repairAddresses: () => Promise<void>;
 }
 
 /** Documentation addresses (RFC 5737, RFC 3849), used only to find the default gateway. No packet is sent to them. */
@@ -71,8 +73,13 @@ export class SegmentChecks {
     else this.unlinkedRoleIds.add(id);
   }
 
-  private missingAddress({ addresses }: WriterRole): string | null {
-    const missing = addresses.find(({ address }) => !this.options.isAssigned(address));
+  /** A removed address is only a fault if it cannot be put back, because clients do not notice so short a gap. */
+  private async missingAddress({ addresses }: WriterRole): Promise<string | null> {
+    const { isAssigned, repairAddresses } = this.options;
+    const isMissing = ({ address }: RoleAddress): boolean => !isAssigned(address);
+    // The same repair fails when the agent reconciles the roles, which logs the error.
+    if (addresses.some(isMissing)) await repairAddresses().catch(() => undefined);
+    const missing = addresses.find(isMissing);
     if (missing === undefined) return null;
     return `The address ${missing.address} is not on an interface with a link. See the agent's log for the cause.`;
   }

@@ -183,7 +183,7 @@ export class WriterRolesPart implements MachinePart {
   }
 
   /** Rewriting the rules would close the gates that the previous agent process left open. */
-  private async repair(): Promise<void> {
+  async repair(): Promise<void> {
     if (this.elector?.isGateInherited() !== true) await this.options.gate.repair();
   }
 
