@@ -235,10 +235,10 @@ export class Gateway {
   /** Why the gateway refuses messages now, or null if it accepts them. */
   private get refusal(): string | null {
     if (this.isDraining) return SHUTDOWN_NOTICES.smsGateway;
-    const { fault, isDown } = this.journal;
-    if (!isDown) return fault === null ? null : `Messages cannot be stored: ${fault}.`;
-    const { refusal } = this.spool;
-    return refusal === null ? null : `Messages cannot be stored: ${fault}, and ${refusal}.`;
+    const { fault, isDown, storeRefusal } = this.journal;
+    if (fault !== null && !isDown) return `Messages cannot be stored: ${fault}.`;
+    const [ofJournal, ofSpool] = [fault ?? storeRefusal, this.spool.refusal];
+    return ofJournal === null || ofSpool === null ? null : `Messages cannot be stored: ${ofJournal}, and ${ofSpool}.`;
   }
 
   private describeHealth(): ReturnType<Health> {

@@ -29,7 +29,7 @@ export interface OutageModeOptions {
 
 const POLL_MS = 100;
 const REPORT_MS = 500;
-const REOPEN_MS = 10_000;
+const RECOVER_MS = 5000;
 /** For how many heartbeats a fault of the spool is reported, so that the manager raises an alarm when it is back. */
 const FAULT_REPORTS = 300;
 
@@ -69,7 +69,7 @@ export class OutageMode {
     this.timers = [
       setInterval(() => this.poll(), POLL_MS),
       setInterval(report, REPORT_MS),
-      setInterval(() => void spool.open(), REOPEN_MS),
+      setInterval(() => void spool.recover(), RECOVER_MS),
     ];
     report();
   }

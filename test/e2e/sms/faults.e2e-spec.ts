@@ -2,6 +2,7 @@ import 'reflect-metadata';
 import { execFileSync } from 'node:child_process';
 import { mkdir, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Logger } from '@nestjs/common';
 import type pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
@@ -127,6 +128,15 @@ describe('an accepted message reaches the provider', () => {
         if (status === 202) accepted.push(text);
       }
       expect(status).toBe(503);
+
+      // Heartbeats need no new space, so they succeed meanwhile. They must not make the gateway look healthy.
+      for (let round = 0; round < 12; round += 1) {
+        await sleep(250);
+        if ((await ask(owner.ports.http, 'GET', '/health')).status === 503) continue;
+        const text = `full ${accepted.length}`;
+        expect((await post(owner, text)).status).toBe(202);
+        accepted.push(text);
+      }
 
       await rm(join(disk, 'filler'));
       await vi.waitFor(async () => expect((await post(owner, 'full no more')).status).toBe(202));

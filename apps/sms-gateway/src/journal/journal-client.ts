@@ -54,6 +54,9 @@ const CHECK_MS = 100;
  * connections to providers before the lease expires.
  */
 const SAFE_PART = 0.8;
+const STORING_VERBS: ReadonlySet<JournalVerb> = new Set(['accept', 'merge']);
+/** A gateway that fails its health check gets no messages with which to try again, so a refusal has to expire. */
+const STORE_REFUSAL_MS = 30_000;
 
 /**
  * This gateway's connection to the journal. Requests that were pending when a connection broke are repeated on the next
@@ -86,6 +89,7 @@ export class JournalClient {
   private trouble = 'no connection has been made yet';
   /** The reason that the journal gave when it could not store a request. */
   private refusal: string | null = null;
+  private lastStoreRefusal: { readonly reason: string; readonly atMs: number } | null = null;
   /** The address at which the journal last responded. */
   private known: string | null = null;
   private hasTried = false;
@@ -96,6 +100,15 @@ export class JournalClient {
   /** Why nothing can be stored, or null if the journal is usable. */
   get fault(): string | null {
     return this.socket !== null && this.hasLease ? this.refusal : this.trouble;
+  }
+
+  /**
+   * Why the journal has lately refused to store messages, or null. It can do so without a `fault`, because a full disk
+   * still has room for heartbeats.
+   */
+  get storeRefusal(): string | null {
+    const last = this.lastStoreRefusal;
+    return last !== null && performance.now() - last.atMs < STORE_REFUSAL_MS ? last.reason : null;
   }
 
   /** Whether the gateway has to work without the journal. */
@@ -268,12 +281,16 @@ export class JournalClient {
     this.hasLease ||= performance.now() - this.heardMs < this.leaseMs * SAFE_PART;
     if (!('fault' in reply)) {
       this.refusal = null;
+      if (call.verb === 'open' || STORING_VERBS.has(call.verb)) this.lastStoreRefusal = null;
       call.resolve(reply.answer);
       return;
     }
     if (reply.fault.code === 'unavailable') {
       if (call.verb === 'claim') this.lostClaims.add(reply.call);
       this.refusal = reply.fault.message;
+      if (STORING_VERBS.has(call.verb)) this.lastStoreRefusal = { reason: this.refusal, atMs: performance.now() };
+      // An outage that also stops the heartbeats is over when they succeed again.
+      else if (call.verb === 'beat') this.lastStoreRefusal = null;
       this.isExpelled ||= isExpulsion(reply.fault);
       call.reject(new JournalUnavailable(reply.fault.message));
     } else call.reject(new Error(`the journal refused the ${call.verb} request: ${reply.fault.message}`));

@@ -1,3 +1,5 @@
+import { randomBytes } from 'node:crypto';
+import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { MessageReceipt, ReceivedMessage, ReceivedPart, SmsSection } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
@@ -25,8 +27,8 @@ export interface SpoolOptions {
 
 /** The limit for the messages, and again for the deliveries. Both are also kept in memory. */
 const BYTES_MAX = 128 * 1024 * 1024;
-/** After a failed write, the health check fails for this long, so that clients go to other gateways. */
-const PAUSE_MS = 5000;
+/** More than a full disk has left in partly used blocks. */
+const TEST_WRITE_BYTES = 64 * 1024;
 
 /** Keeps messages, receipts and replies on this node's disk while the journal is unavailable. */
 export class Spool {
@@ -41,8 +43,9 @@ export class Spool {
   private readonly numbers: DurableMap<number>;
   private readonly unmergedOptOuts = new Set<string>();
   private readonly firstWrites = new Map<string, Promise<void>>();
-  private pausedUntilMs = 0;
   private isOpen = false;
+  /** False from a failed write until a test write succeeds, so that the health check keeps the clients away. */
+  private isWritable = true;
 
   constructor(private readonly options: SpoolOptions) {
     const { complain } = options;
@@ -56,7 +59,7 @@ export class Spool {
   get refusal(): string | null {
     const limits = this.options.limits();
     if (limits === undefined) return 'the manager is too old to merge a spool';
-    if (!this.isOpen || performance.now() < this.pausedUntilMs) return this.fault ?? 'the spool is not open';
+    if (!this.isOpen || !this.isWritable) return this.fault ?? 'the spool is not open';
     const isFull =
       this.messages.size + this.firstWrites.size >= limits.mostMessages || this.messages.bytes >= BYTES_MAX;
     return isFull ? 'the spool is full' : null;
@@ -65,6 +68,19 @@ export class Spool {
   /** Loads what an earlier process has left. A gateway also works without its spool, so this never rejects. */
   async open(): Promise<void> {
     if (!this.isOpen) await this.load();
+  }
+
+  /** Tries again to open the spool, or to write to its disk, if that has failed. Never rejects. */
+  async recover(): Promise<void> {
+    await this.open();
+    if (this.isWritable) return;
+    const path = join(this.options.directory(), 'test-write');
+    this.isWritable = await writeFile(path, randomBytes(TEST_WRITE_BYTES), { flush: true })
+      .finally(() => rm(path, { force: true }))
+      .then(
+        () => true,
+        () => false,
+      );
   }
 
   async close(): Promise<void> {
@@ -171,7 +187,7 @@ export class Spool {
     try {
       await map.put(key, value);
     } catch (error) {
-      this.pausedUntilMs = performance.now() + PAUSE_MS;
+      this.isWritable = false;
       throw new JournalUnavailable(this.noteFault(`the spool cannot be written: ${messageOf(error)}`));
     }
   }
