@@ -3,6 +3,9 @@ import type { ManagerConfig } from '#libs/config';
 import { asOwnerOf, type Owner } from '#libs/installation';
 import { withConnection } from '../platform/database/one-connection.js';
 
+/** After a power cut, PostgreSQL replays its log first, while admins and timers already run their commands. */
+const WAIT_FOR_START_MS = 60_000;
+
 /**
  * Runs `work` with a connection to the manager's database. It connects as `owner`, because PostgreSQL may use peer
  * authentication.
@@ -12,7 +15,7 @@ export function withDatabase<T>(
   owner: Owner,
   work: (client: pg.Client) => Promise<T>,
 ): Promise<T> {
-  return asOwnerOf(owner, () => withConnection(config, 'directorate-installation', work));
+  return asOwnerOf(owner, () => withConnection(config, 'directorate-installation', work, WAIT_FOR_START_MS));
 }
 
 /** Whether the schema has the manager's tables. */
