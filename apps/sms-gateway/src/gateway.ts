@@ -237,8 +237,10 @@ export class Gateway {
     if (this.isDraining) return SHUTDOWN_NOTICES.smsGateway;
     const { fault, isDown, storeRefusal } = this.journal;
     if (fault !== null && !isDown) return `Messages cannot be stored: ${fault}.`;
-    const [ofJournal, ofSpool] = [fault ?? storeRefusal, this.spool.refusal];
-    return ofJournal === null || ofSpool === null ? null : `Messages cannot be stored: ${ofJournal}, and ${ofSpool}.`;
+    const journalRefusal = fault ?? storeRefusal;
+    const spoolRefusal = this.spool.refusal;
+    if (journalRefusal === null || spoolRefusal === null) return null;
+    return `Messages cannot be stored: ${journalRefusal}, and ${spoolRefusal}.`;
   }
 
   private describeHealth(): ReturnType<Health> {

@@ -8,7 +8,7 @@ import type { Failure, RunReport, RunStep, ScenarioResult } from './summary.js';
 
 export interface RunnerOptions {
   readonly projectDir: string;
-  /** The cluster's directory, and those of failed clusters, are in here. */
+  /** The running cluster uses the subdirectory `scenarios`, and failed ones are kept in `scenarios-failed`. */
   readonly stateDir: string;
   /** The scenarios whose time limits are reported to `onTiming` and not enforced. */
   readonly core: readonly string[];

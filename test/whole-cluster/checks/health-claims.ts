@@ -25,7 +25,7 @@ const SERVICES: Readonly<Record<ClientKind, { readonly parts: readonly string[];
   dns: { parts: ['services', 'dns'], usualMs: QUICK_MS },
   mail: { parts: ['mail', 'storage'], usualMs: SLOW_MS },
   inbox: { parts: ['mail', 'storage'], usualMs: SLOW_MS },
-  // The manager makes one change at a time. In User-Mode Linux, its first ones take five seconds without any fault.
+  // In User-Mode Linux, the first changes after a manager's start take up to five seconds even on a healthy cluster.
   change: { parts: ['changes', 'redundancy'], usualMs: SLOW_MS },
 };
 

@@ -3,7 +3,10 @@ import type { ManagerConfig } from '#libs/config';
 import { asOwnerOf, type Owner } from '#libs/installation';
 import { withConnection } from '../platform/database/one-connection.js';
 
-/** After a power cut, PostgreSQL replays its log first, while admins and timers already run their commands. */
+/**
+ * After a power cut, PostgreSQL refuses connections until it has replayed its log. A command that an admin or a timer
+ * runs directly after the boot waits this long for that.
+ */
 const WAIT_FOR_START_MS = 60_000;
 
 /**

@@ -289,7 +289,7 @@ export class JournalClient {
       if (call.verb === 'claim') this.lostClaims.add(reply.call);
       this.refusal = reply.fault.message;
       if (STORING_VERBS.has(call.verb)) this.lastStoreRefusal = { reason: this.refusal, atMs: performance.now() };
-      // An outage that also stops the heartbeats is over when they succeed again.
+      // If heartbeats are refused too, `fault` shows the outage, and ends as soon as one succeeds.
       else if (call.verb === 'beat') this.lastStoreRefusal = null;
       this.isExpelled ||= isExpulsion(reply.fault);
       call.reject(new JournalUnavailable(reply.fault.message));

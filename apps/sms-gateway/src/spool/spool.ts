@@ -27,7 +27,7 @@ export interface SpoolOptions {
 
 /** The limit for the messages, and again for the deliveries. Both are also kept in memory. */
 const BYTES_MAX = 128 * 1024 * 1024;
-/** More than a full disk has left in partly used blocks. */
+/** A small write can succeed on a full disk, in a block that is only partly used. This one needs new blocks. */
 const TEST_WRITE_BYTES = 64 * 1024;
 
 /** Keeps messages, receipts and replies on this node's disk while the journal is unavailable. */

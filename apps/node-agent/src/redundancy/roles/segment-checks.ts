@@ -77,7 +77,7 @@ export class SegmentChecks {
   private async missingAddress({ addresses }: WriterRole): Promise<string | null> {
     const { isAssigned, repairAddresses } = this.options;
     const isMissing = ({ address }: RoleAddress): boolean => !isAssigned(address);
-    // The same repair fails when the agent reconciles the roles, which logs the error.
+    // The error is ignored here, because the agent's regular check of the node repeats the repair and logs its error.
     if (addresses.some(isMissing)) await repairAddresses().catch(() => undefined);
     const missing = addresses.find(isMissing);
     if (missing === undefined) return null;
