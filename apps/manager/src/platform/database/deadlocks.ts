@@ -1,3 +1,4 @@
+import { retry } from './retry.js';
 import { sqlStateOf } from './sql-state.js';
 
 /** The SQLSTATEs deadlock_detected and serialization_failure. After both, nothing of the transaction is stored. */
@@ -8,12 +9,6 @@ const ATTEMPTS = 6;
  * Repeats a transaction that PostgreSQL has ended in favour of another one. Use it only for transactions that have no
  * effect outside the database.
  */
-export async function repeatAfterDeadlock<T>(transact: () => Promise<T>): Promise<T> {
-  for (let attempt = 1; ; attempt += 1) {
-    try {
-      return await transact();
-    } catch (error) {
-      if (attempt === ATTEMPTS || !COLLISIONS.includes(sqlStateOf(error))) throw error;
-    }
-  }
+export function repeatAfterDeadlock<T>(transact: () => Promise<T>): Promise<T> {
+  return retry(transact, { tries: ATTEMPTS, isTransient: (error) => COLLISIONS.includes(sqlStateOf(error)) });
 }

@@ -1,8 +1,8 @@
 import { Logger } from '@nestjs/common';
-import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '#libs/errors';
 import { DataSource, type DataSourceOptions } from 'typeorm';
 import { Complaints } from '#libs/nest-kit';
+import { retry } from './retry.js';
 
 const TRIES = 20;
 const PAUSE_MS = 500;
@@ -12,15 +12,11 @@ export const firstConnection = (options: DataSourceOptions): Promise<DataSource>
   untilReached(() => new DataSource(options).initialize());
 
 /** Retries the first database access after startup, and throws the last error if all tries fail. */
-export async function untilReached<T>(work: () => Promise<T>): Promise<T> {
+export function untilReached<T>(work: () => Promise<T>): Promise<T> {
   const complaints = new Complaints(new Logger('Database'));
-  for (let left = TRIES - 1; ; left -= 1) {
-    try {
-      return await work();
-    } catch (error) {
-      if (left === 0) throw error;
-      complaints.warn(`PostgreSQL is not available yet: ${messageOf(error)}`);
-    }
-    await sleep(PAUSE_MS);
-  }
+  return retry(work, {
+    tries: TRIES,
+    pauseMs: PAUSE_MS,
+    onRetry: (error) => complaints.warn(`PostgreSQL is not available yet: ${messageOf(error)}`),
+  });
 }

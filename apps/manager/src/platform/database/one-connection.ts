@@ -1,7 +1,7 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import type pg from 'pg';
 import type { ManagerConfig } from '#libs/config';
 import { databaseClient } from './database-client.js';
+import { retry } from './retry.js';
 import { retryDuringStart } from './slow-start.js';
 import { sqlStateOf } from './sql-state.js';
 
@@ -20,7 +20,11 @@ export async function withConnection<T>(
   work: (client: pg.Client) => Promise<T>,
   waitForStartMs = 0,
 ): Promise<T> {
-  const client = await retryWhileServerStarts(() => retryDuringStart(() => connect(database, name)), waitForStartMs);
+  const client = await retry(() => retryDuringStart(() => connect(database, name)), {
+    isTransient: (error) => sqlStateOf(error) === CANNOT_CONNECT_NOW,
+    forMs: waitForStartMs,
+    pauseMs: STARTING_PAUSE_MS,
+  });
   try {
     return await work(client);
   } finally {
@@ -35,17 +39,5 @@ async function connect(database: ManagerConfig['database'], name: string): Promi
   } catch (error) {
     await client.end().catch(() => undefined);
     throw error;
-  }
-}
-
-async function retryWhileServerStarts(attempt: () => Promise<pg.Client>, forMs: number): Promise<pg.Client> {
-  const endMs = performance.now() + forMs;
-  for (;;) {
-    try {
-      return await attempt();
-    } catch (error) {
-      if (sqlStateOf(error) !== CANNOT_CONNECT_NOW || performance.now() >= endMs) throw error;
-    }
-    await sleep(STARTING_PAUSE_MS);
   }
 }

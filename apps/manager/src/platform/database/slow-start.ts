@@ -1,6 +1,7 @@
 import { Logger } from '@nestjs/common';
 import pg from 'pg';
 import { messageOf } from '#libs/errors';
+import { retry } from './retry.js';
 
 /** The message of pg when a server does not accept a connection within `connect_timeout`. */
 export const CONNECT_TIMEOUT = 'timeout expired';
@@ -22,15 +23,12 @@ export async function withConnectionRetries<T>(start: () => Promise<T>): Promise
 }
 
 /** `connect` must use a new client each time, because a pg client can connect only once. */
-export async function retryDuringStart<T>(connect: () => Promise<T>): Promise<T> {
-  for (let tries = 1; ; tries += 1) {
-    try {
-      return await connect();
-    } catch (error) {
-      if (!isStarting || tries === TRIES || !messageOf(error).includes(CONNECT_TIMEOUT)) throw error;
-      new Logger('Database').warn(`${messageOf(error)}. Trying again.`);
-    }
-  }
+export function retryDuringStart<T>(connect: () => Promise<T>): Promise<T> {
+  return retry(connect, {
+    tries: TRIES,
+    isTransient: (error) => isStarting && messageOf(error).includes(CONNECT_TIMEOUT),
+    onRetry: (error) => new Logger('Database').warn(`${messageOf(error)}. Trying again.`),
+  });
 }
 
 type Connected = (error: Error | undefined, client: pg.PoolClient | undefined, done: (release?: Error) => void) => void;
