@@ -7,7 +7,7 @@ import { withConnection } from '../platform/database/one-connection.js';
  * After a power cut, PostgreSQL refuses connections until it has replayed its log. A command that an admin or a timer
  * runs directly after the boot waits this long for that.
  */
-const WAIT_FOR_START_MS = 60_000;
+export const WAIT_FOR_START_MS = 60_000;
 
 /**
  * Runs `work` with a connection to the manager's database. It connects as `owner`, because PostgreSQL may use peer

@@ -1,12 +1,16 @@
 import { DomainError, messageOf } from '#libs/errors';
 import { fault, type Finding, good, warning } from '#libs/installation';
+import { WAIT_FOR_START_MS } from '../installation/database.js';
 import type { Site } from '../installation/site.js';
+import { retry } from '../platform/database/retry.js';
 
 const WHAT = 'PostgreSQL';
 /** Twice the manager's 22 connections, so that an old and a new process can overlap during a restart. */
 const CONNECTIONS = 44;
 const OLDEST = 15;
 const NAME = /^[a-z_][a-z0-9_-]{0,62}$/;
+const STARTING = /the database system is (starting up|not yet accepting connections|in recovery mode)/;
+const STARTING_PAUSE_MS = 500;
 
 interface Server {
   readonly version: string;
@@ -18,7 +22,10 @@ interface Server {
 
 /** Debian's PostgreSQL on this host, administered as the user postgres through peer authentication. */
 export class LocalPostgres {
-  constructor(private readonly site: Site) {}
+  constructor(
+    private readonly site: Site,
+    private readonly waitForStartMs = WAIT_FOR_START_MS,
+  ) {}
 
   async check(): Promise<Finding> {
     try {
@@ -79,7 +86,12 @@ export class LocalPostgres {
 
   private async query(statement: string): Promise<string> {
     const psql = ['psql', '-X', '-A', '-t', '-q', '-v', 'ON_ERROR_STOP=1', '-d', 'postgres', '-c', statement];
-    const { stdout } = await this.site.commands.run({ program: 'runuser', args: ['-u', 'postgres', '--', ...psql] });
+    const command = { program: 'runuser', args: ['-u', 'postgres', '--', ...psql] };
+    const { stdout } = await retry(() => this.site.commands.run(command), {
+      isTransient: (error) => STARTING.test(messageOf(error)),
+      forMs: this.waitForStartMs,
+      pauseMs: STARTING_PAUSE_MS,
+    });
     return stdout.trim();
   }
 }
@@ -89,16 +101,19 @@ function refused(words: string): Finding {
   const other = 'or use your own server with --database-url';
   if (
     /user postgres does not exist|No such file or directory$|failed to execute|must install/m.test(words) &&
-    !words.includes('socket')
+    !words.includes('on socket')
   ) {
     return fault(WHAT, { found: 'it is not installed', effect, mend: `apt install postgresql, ${other}` });
   }
-  if (/socket|refused|starting up/.test(words)) {
+  if (STARTING.test(words)) {
+    const mend = 'Wait until pg_isready succeeds. The log in /var/log/postgresql shows the progress.';
+    return fault(WHAT, { found: 'it is still starting', effect, mend });
+  }
+  if (/failed: (No such file or directory|Connection refused)/.test(words)) {
     return fault(WHAT, { found: 'it is not running', effect, mend: `systemctl start postgresql, ${other}` });
   }
-  return fault(WHAT, {
-    found: words,
-    effect,
-    mend: `Allow peer authentication for the user postgres on the Unix socket, ${other}`,
-  });
+  const advice = /authentication|password|pg_hba/.test(words)
+    ? 'Allow peer authentication for the user postgres on the Unix socket'
+    : 'Look for the cause in /var/log/postgresql';
+  return fault(WHAT, { found: /psql: error: (.+)/.exec(words)?.[1] ?? words, effect, mend: `${advice}, ${other}` });
 }

@@ -7,6 +7,9 @@ import { refuseTakenAddress } from './preflight.js';
 
 type Answer = { readonly exitCode?: number; readonly stdout?: string } | Error;
 
+const PSQL_FAILED = 'psql: error: connection to server on socket "/var/run/postgresql/.s.PGSQL.5432" failed:';
+const HEALTHY = '15.18|150018|100|5432|/var/run/postgresql';
+
 const site = (answer: Answer): Site => ({
   settingsDir: '/nowhere',
   stateDir: '/nowhere',
@@ -22,7 +25,7 @@ const site = (answer: Answer): Site => ({
 
 describe(LocalPostgres.name, () => {
   const failed = (words: string): Site =>
-    site(new DomainError('command-failed', `runuser -u postgres …: exit 1: ${words}`));
+    site(new DomainError('command-failed', `runuser -u postgres … 'unix_socket_directories': exit 1: ${words}`));
 
   it.each([
     ['runuser: user postgres does not exist or the user entry does not contain all the required fields', 'apt install'],
@@ -32,19 +35,30 @@ describe(LocalPostgres.name, () => {
       'psql: error: connection to server on socket "/var/run/postgresql/.s.PGSQL.5432" failed: No such file or directory\n\tIs the server running locally and accepting connections on that socket?',
       'systemctl start postgresql',
     ],
-    [
-      'psql: error: connection to server on socket "/x" failed: FATAL:  the database system is starting up',
-      'systemctl',
-    ],
-    ['psql: error: FATAL:  Peer authentication failed for user "postgres"', 'Allow peer authentication'],
+    [`${PSQL_FAILED} Connection refused`, 'systemctl start postgresql'],
+    [`${PSQL_FAILED} FATAL:  the database system is starting up`, 'Wait until pg_isready succeeds'],
+    [`${PSQL_FAILED} FATAL:  Peer authentication failed for user "postgres"`, 'Allow peer authentication'],
+    [`${PSQL_FAILED} fe_sendauth: no password supplied`, 'Allow peer authentication'],
+    [`${PSQL_FAILED} FATAL:  sorry, too many clients already`, '/var/log/postgresql'],
   ])('says how to fix %j', async (words, mend) => {
-    const finding = await new LocalPostgres(failed(words)).check();
+    const finding = await new LocalPostgres(failed(words), 0).check();
     expect(finding.state).toBe('fault');
     expect(finding.mend).toContain(mend);
   });
 
+  it.each(['starting up', 'not yet accepting connections', 'in recovery mode'])(
+    'waits for a server that is %s',
+    async (state) => {
+      const answers = [failed(`${PSQL_FAILED} FATAL:  the database system is ${state}`)];
+      const commands: Site['commands'] = {
+        run: (command) => (answers.shift() ?? site({ stdout: HEALTHY })).commands.run(command),
+      };
+      expect((await new LocalPostgres({ ...site({}), commands }).check()).state).toBe('good');
+    },
+  );
+
   it.each([
-    ['15.18|150018|100|5432|/var/run/postgresql', 'good'],
+    [HEALTHY, 'good'],
     ['15.18|150018|30|5432|/var/run/postgresql', 'warning'],
     ['13.9|130009|100|5432|/var/run/postgresql', 'fault'],
   ])('judges %s', async (stdout, state) => {
