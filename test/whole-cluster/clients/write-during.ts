@@ -1,5 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { messageOf } from '#libs/errors';
-import { eventually, expect, expectEqual, sleep } from '../../../lab/src/checks/expect.js';
+import { eventually, expect, expectEqual } from '../../../lab/src/checks/expect.js';
 import { compareStored, measureGapMs } from '../checks/observations.js';
 import { RECOVERY_MS } from '../cluster/cluster.js';
 import type { Attempt, ClientKind } from './attempt.js';
@@ -23,16 +24,29 @@ export const SITE_WRITERS: readonly Writer[] = (['file', 'row'] as const).map((k
   listStored: async () => (await readStored())[kind],
 }));
 
-async function keepWriting(writer: Writer, signal: AbortSignal): Promise<Attempt[]> {
-  const attempts: Attempt[] = [];
+/**
+ * A request whose server is unplugged before it answers gets no reset, so it hangs even after the other server has taken
+ * over. The writer then starts its next request after this long, as a visitor would reload the page.
+ */
+const PATIENCE_MS = 30_000;
+
+async function writeOnce(writer: Writer): Promise<Attempt> {
+  const fromMs = Date.now();
+  const key = `setup-${fromMs}`;
+  const failure = await writer.write(key).then(() => null, messageOf);
+  return { kind: writer.kind, key, fromMs, toMs: Date.now(), failure };
+}
+
+/** Writes until the signal is aborted, and then waits for every request that is still open. */
+export async function keepWriting(writer: Writer, signal: AbortSignal, patienceMs = PATIENCE_MS): Promise<Attempt[]> {
+  const attempts: Promise<Attempt>[] = [];
   while (!signal.aborted) {
-    const fromMs = Date.now();
-    const key = `setup-${fromMs}`;
-    const failure = await writer.write(key).then(() => null, messageOf);
-    attempts.push({ kind: writer.kind, key, fromMs, toMs: Date.now(), failure });
+    const attempt = writeOnce(writer);
+    attempts.push(attempt);
+    await Promise.race([attempt, sleep(patienceMs, undefined, { ref: false })]);
     await sleep(writer.pauseMs);
   }
-  return attempts;
+  return Promise.all(attempts);
 }
 
 /** Checks that the site loses nothing that it confirms during `work`. The site must be serving before and afterwards. */
@@ -53,7 +67,7 @@ export async function writeDuring(
     const confirmed = attempts.filter(({ failure }) => failure === null).map(({ key }) => key);
     const gapSeconds = (measureGapMs(attempts, writer.kind, period) / 1000).toFixed(1);
     say(`    ${confirmed.length} of ${attempts.length} ${writer.title} succeeded; the longest gap was ${gapSeconds} s`);
-    expect(confirmed.length > 0, `The site confirmed no ${writer.title}.`);
+    expect(confirmed.length > 0, `The site confirmed no ${writer.title}. The first failure: ${attempts[0]?.failure}`);
     expectEqual(compareStored(confirmed, await writer.listStored()), { lost: [], doubled: [] }, `the ${writer.title}`);
   }
 }

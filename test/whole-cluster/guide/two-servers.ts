@@ -192,6 +192,7 @@ export class TwoServerGuides {
     } catch (error) {
       // The disks have the packages that failed, so the next attempt must install again.
       discardProgress();
+      await this.guided?.pair.cluster.saveJournals();
       throw error;
     }
   }
