@@ -1,13 +1,13 @@
-import { describe, expect, it, vi } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { messageOf } from '#libs/errors';
 import { retry } from './retry.js';
 
 function failTimes(count: number) {
   let tries = 0;
-  return vi.fn(() => {
+  return () => {
     tries += 1;
     return tries <= count ? Promise.reject(new Error(`failure ${tries}`)) : Promise.resolve('done');
-  });
+  };
 }
 
 describe(retry.name, () => {
