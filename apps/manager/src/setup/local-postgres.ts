@@ -106,8 +106,11 @@ function refused(words: string): Finding {
     return fault(WHAT, { found: 'it is not installed', effect, mend: `apt install postgresql, ${other}` });
   }
   if (STARTING.test(words)) {
-    const mend = 'Wait until pg_isready succeeds. The log in /var/log/postgresql shows the progress.';
-    return fault(WHAT, { found: 'it is still starting', effect, mend });
+    return fault(WHAT, {
+      found: 'it is still starting',
+      effect,
+      mend: 'Wait until pg_isready succeeds. The log in /var/log/postgresql shows the progress.',
+    });
   }
   if (/failed: (No such file or directory|Connection refused)/.test(words)) {
     return fault(WHAT, { found: 'it is not running', effect, mend: `systemctl start postgresql, ${other}` });

@@ -289,7 +289,8 @@ export class JournalClient {
       if (call.verb === 'claim') this.lostClaims.add(reply.call);
       this.refusal = reply.fault.message;
       if (STORING_VERBS.has(call.verb)) this.lastStoreRefusal = { reason: this.refusal, atMs: performance.now() };
-      // If heartbeats are refused too, `fault` shows the outage, and ends as soon as one succeeds.
+      // A refused heartbeat means that the whole journal is down. `fault` reports that until a request succeeds again,
+      // so the earlier refusal must not keep the gateway unhealthy after the outage.
       else if (call.verb === 'beat') this.lastStoreRefusal = null;
       this.isExpelled ||= isExpulsion(reply.fault);
       call.reject(new JournalUnavailable(reply.fault.message));

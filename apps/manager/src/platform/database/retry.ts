@@ -5,7 +5,7 @@ export interface RetryRule {
   readonly isTransient?: (error: unknown) => boolean;
   /** The number of tries in all. Unlimited by default. */
   readonly tries?: number;
-  /** An error after this time is final. Unlimited by default. */
+  /** How long to keep trying, counted from the start of the first try. Unlimited by default. */
   readonly forMs?: number;
   readonly pauseMs?: number;
   readonly onRetry?: (error: unknown) => void;
