@@ -7,7 +7,7 @@ import { findFullSites } from './free-space.js';
 import type { MailQueue } from './mail-queue.js';
 import type { MailServers } from './mail-servers.js';
 import type { MailboxUsage } from './mailbox-usage.js';
-import { removeStaleLocks, STALE_LOCK_MINUTES } from './stale-locks.js';
+import { removeStaleLocks, STALE_LOCK_MS } from './stale-locks.js';
 
 const PROGRAMS = ['dovecot', 'postfix'] as const;
 /**
@@ -15,8 +15,8 @@ const PROGRAMS = ['dovecot', 'postfix'] as const;
  * NFS server releases only when that node's lease has ended.
  */
 const FLUSH_AFTER_MS = [0, 30_000];
-/** When stale locks are removed after a start. The second time is for those that were still new at the start. */
-const UNLOCK_AFTER_MS = [0, (STALE_LOCK_MINUTES + 1) * 60_000];
+/** When stale locks are removed after a start. The second time is for those that seemed too new the first time. */
+const UNLOCK_AFTER_MS = [0, STALE_LOCK_MS + 60_000];
 /** A site can also be restored while the service runs. */
 const UNLOCK_MS = 3_600_000;
 const COUNT_MS = 60_000;
@@ -47,6 +47,8 @@ export class MailHolder {
   fullSites: readonly string[] = [];
   /** What the programs were started with. Null on a standby. */
   private placement: string | null = null;
+  /** When the programs were started, or minus infinity if an earlier agent has started them. */
+  private startedAtMs = -Infinity;
   private flushesAtMs: number[] = [];
   private unlocksAtMs: number[] = [];
   private countAtMs = 0;
@@ -95,13 +97,14 @@ export class MailHolder {
   }
 
   private async keepRunning(service: MailPlan['service']): Promise<string | null> {
-    const { servers, queue, places } = this.parts;
+    const { servers, queue, places, clock } = this.parts;
     const [record, placement] = [`${places.run}/placement`, placementOf(service)];
     const isSame = (await readFile(record, 'utf8').catch(() => null)) === placement;
     if (!isSame || (!this.isActive && !(await servers.isRunning('postfix')))) {
       await servers.stopServing();
       await queue.attach(service);
       await replaceFile(record, placement);
+      this.startedAtMs = clock.monotonicMs();
     }
     this.placement = placement;
     return servers.serve(service);
@@ -130,7 +133,7 @@ export class MailHolder {
     const [unlockAtMs = Infinity, nextUnlockAtMs = nowMs + UNLOCK_MS] = this.unlocksAtMs;
     if (unlockAtMs <= nowMs) {
       this.unlocksAtMs = [nextUnlockAtMs];
-      void removeStaleLocks(plan);
+      void removeStaleLocks(plan, nowMs - this.startedAtMs);
     }
     if (this.measureAtMs <= nowMs) {
       this.measureAtMs = nowMs + MEASURE_MS;

@@ -730,6 +730,22 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
       await expectIn('ada@shop.example', 'after the restore');
     });
 
+    it.each([
+      ['is still empty', ''],
+      ['names a pid that is in use here', `1:${HOST_NAME}`],
+    ])('removes a lock that the former holder has just left and that %s', async (_, content) => {
+      runAlone({ ...section, isOnHold: true });
+      await expect.poll(() => rig.reconcile().then(listAddresses), SOON).toEqual([ADDRESSES.node]);
+      const lock = `${rig.places.stores}/main/shop/mail/shop.example/ada/Maildir/dovecot-uidlist.lock`;
+      await writeFile(lock, content);
+      await chown(lock, shop.uid, shop.uid);
+      runAlone();
+      await awaitServing();
+      // No client asks for the mailbox yet, so Dovecot's own timeout cannot remove the lock.
+      await expect.poll(() => rig.reconcile().then(() => existsSync(lock)), SOON).toBe(false);
+      expect(await curl('imaps://HOST/INBOX', 'ada@shop.example', '-X', 'SEARCH 1')).toContain('* SEARCH 1');
+    });
+
     it('comes back after a restart of networking has removed the address', async () => {
       await rig.world.changeAddress('del', ADDRESSES.mail);
       await expect.poll(async () => Object.keys(await listPids()), SOON).toEqual(['rspamd']);
