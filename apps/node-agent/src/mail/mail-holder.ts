@@ -15,7 +15,10 @@ const PROGRAMS = ['dovecot', 'postfix'] as const;
  * NFS server releases only when that node's lease has ended.
  */
 const FLUSH_AFTER_MS = [0, 30_000];
-/** When stale locks are removed after a start. The second time is for those that seemed too new the first time. */
+/**
+ * When stale locks are removed after a start. The first search misses a former holder's lock that is dated after the
+ * start, as happens if the NFS server's clock is ahead. By the second search, that lock is old enough.
+ */
 const UNLOCK_AFTER_MS = [0, STALE_LOCK_MS + 60_000];
 /** A site can also be restored while the service runs. */
 const UNLOCK_MS = 3_600_000;
@@ -47,7 +50,10 @@ export class MailHolder {
   fullSites: readonly string[] = [];
   /** What the programs were started with. Null on a standby. */
   private placement: string | null = null;
-  /** When the programs were started, or minus infinity if an earlier agent has started them. */
+  /**
+   * The monotonic time at which this agent started Postfix and Dovecot. If they survived a restart of the agent, it
+   * stays at minus infinity, so that none of their locks counts as older than their start.
+   */
   private startedAtMs = -Infinity;
   private flushesAtMs: number[] = [];
   private unlocksAtMs: number[] = [];
