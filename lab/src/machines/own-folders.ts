@@ -14,6 +14,7 @@ const FOLDERS = [
   '/var/lib/directorate-dns',
   '/run/directorate-mail',
   '/var/lib/directorate-mail',
+  '/var/lib/nfs',
   '/run/own-etc',
 ];
 /** A system spec that runs at the same time has added the user of the mail queue to the host, with an id of its own. */
@@ -32,7 +33,6 @@ mkdir -p ${FOLDERS.join(' ')}
 for path in ${FOLDERS.join(' ')}; do mount -t tmpfs tmpfs $path; done
 ${isOnHost ? COPY_ETC : LAYER_ETC}
 # A machine that hosts a store needs its own list of exports.
-mount -t tmpfs tmpfs /var/lib/nfs
 mkdir -p /var/lib/nfs/nfsdcld /var/lib/nfs/v4recovery /var/lib/nfs/sm
 touch /var/lib/nfs/etab /var/lib/nfs/rmtab`;
 
