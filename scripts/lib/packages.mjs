@@ -266,7 +266,7 @@ export const MANUAL = [
   FENCE,
   SSH_SERVER,
   MAIL_SERVER,
-  RSYNC,
+  ...STORAGE,
 ];
 
 /** Tools that create fresh hosts for the installation test. */
