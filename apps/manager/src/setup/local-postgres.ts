@@ -11,6 +11,9 @@ const OLDEST = 15;
 const NAME = /^[a-z_][a-z0-9_-]{0,62}$/;
 const STARTING = /the database system is (starting up|not yet accepting connections|in recovery mode)/;
 const STARTING_PAUSE_MS = 500;
+const NOT_RUNNING = /failed: (No such file or directory|Connection refused)/;
+const EFFECT = 'The manager stores all its data there and cannot work without it.';
+const OTHER_SERVER = 'or use your own server with --database-url';
 
 interface Server {
   readonly version: string;
@@ -44,7 +47,9 @@ export class LocalPostgres {
         mend: 'Set max_connections to 100 in postgresql.conf and restart PostgreSQL.',
       });
     } catch (error) {
-      return refused(messageOf(error));
+      const words = messageOf(error);
+      const missingCluster = NOT_RUNNING.test(words) ? await this.checkForCluster().catch(() => null) : null;
+      return missingCluster ?? refused(words);
     }
   }
 
@@ -77,6 +82,23 @@ export class LocalPostgres {
     return { url: `postgres://${name}@/${name}?${query}`, made };
   }
 
+  /**
+   * Returns a fault if PostgreSQL has no cluster to start. Debian's package creates none, and still counts as installed,
+   * if the host's default locale has not been generated.
+   */
+  private async checkForCluster(): Promise<Finding | null> {
+    const { commands } = this.site;
+    const clusters = await commands.run({ program: 'pg_lsclusters', args: ['--no-header'] });
+    if (clusters.stdout.trim() !== '') return null;
+    const { stdout } = await commands.run({ program: 'psql', args: ['--version'] });
+    const [version = 'VERSION'] = /\d+/.exec(stdout) ?? [];
+    return fault(WHAT, {
+      found: "it has no cluster, for example because the host's locale was missing when it was installed",
+      effect: EFFECT,
+      mend: `LC_ALL=C.UTF-8 pg_createcluster ${version} main --start, ${OTHER_SERVER}`,
+    });
+  }
+
   private async server(): Promise<Server> {
     const names = ['server_version', 'server_version_num', 'max_connections', 'port', 'unix_socket_directories'];
     const answer = await this.query(`SELECT ${names.map((name) => `current_setting('${name}')`).join(` || '|' || `)}`);
@@ -97,26 +119,36 @@ export class LocalPostgres {
 }
 
 function refused(words: string): Finding {
-  const effect = 'The manager stores all its data there and cannot work without it.';
-  const other = 'or use your own server with --database-url';
   if (
     /user postgres does not exist|No such file or directory$|failed to execute|must install/m.test(words) &&
     !words.includes('on socket')
   ) {
-    return fault(WHAT, { found: 'it is not installed', effect, mend: `apt install postgresql, ${other}` });
+    return fault(WHAT, {
+      found: 'it is not installed',
+      effect: EFFECT,
+      mend: `apt install postgresql, ${OTHER_SERVER}`,
+    });
   }
   if (STARTING.test(words)) {
     return fault(WHAT, {
       found: 'it is still starting',
-      effect,
+      effect: EFFECT,
       mend: 'Wait until pg_isready succeeds. The log in /var/log/postgresql shows the progress.',
     });
   }
-  if (/failed: (No such file or directory|Connection refused)/.test(words)) {
-    return fault(WHAT, { found: 'it is not running', effect, mend: `systemctl start postgresql, ${other}` });
+  if (NOT_RUNNING.test(words)) {
+    return fault(WHAT, {
+      found: 'it is not running',
+      effect: EFFECT,
+      mend: `systemctl start postgresql, ${OTHER_SERVER}`,
+    });
   }
   const advice = /authentication|password|pg_hba/.test(words)
     ? 'Allow peer authentication for the user postgres on the Unix socket'
     : 'Look for the cause in /var/log/postgresql';
-  return fault(WHAT, { found: /psql: error: (.+)/.exec(words)?.[1] ?? words, effect, mend: `${advice}, ${other}` });
+  return fault(WHAT, {
+    found: /psql: error: (.+)/.exec(words)?.[1] ?? words,
+    effect: EFFECT,
+    mend: `${advice}, ${OTHER_SERVER}`,
+  });
 }
