@@ -7,17 +7,23 @@ import { QEMU } from '../../../lab/src/install/qemu-boot.js';
 const VIRTUAL_IP = '10.77.0.84';
 const LIMIT_MS = 300_000;
 
-/** Counts its visits in the database, and shows the settings and limits under which PHP runs. */
+/** Counts its visits in the database, and shows PHP's memory limit and the cgroup in which it runs. */
 const renderPage = (password: string): string => `<?php
 $db = new mysqli('localhost', 'shop_wp', '${password}', 'shop_wp');
 $db->query('CREATE TABLE IF NOT EXISTS visit (id serial)');
 $db->query('INSERT INTO visit VALUES ()');
-$group = '/sys/fs/cgroup' . substr(trim(shell_exec('cat /proc/self/cgroup')), 3);
 echo json_encode([
   'visits' => (int) $db->query('SELECT count(*) FROM visit')->fetch_row()[0],
-  'limits' => [ini_get('memory_limit'), ...explode("\\n", trim(shell_exec("cat $group/memory.max $group/cpu.max")))],
+  'memoryLimit' => ini_get('memory_limit'),
+  'cgroup' => substr(trim(shell_exec('cat /proc/self/cgroup')), 3),
 ]);`;
 const LIMITS = ['256M', String(2 ** 30), '100000 100000'];
+
+interface Page {
+  readonly visits: number;
+  readonly memoryLimit: string;
+  readonly cgroup: string;
+}
 
 /** Runs the command of a guide that begins with these words, and returns all that it prints. */
 const follow = (machine: Machine, guide: string, beginning: string): Promise<string> =>
@@ -28,13 +34,19 @@ async function until<T>(what: string, check: () => Promise<T>): Promise<T> {
   return value.result;
 }
 
-const visit = (): Promise<{ readonly visits: number; readonly limits: readonly string[] }> =>
+const visit = (): Promise<Page> =>
   until('the site answers', async () => {
     const route = ['--resolve', `shop.example:80:${VIRTUAL_IP}`, 'http://shop.example/wp-cron.php'];
     const { stdout, stderr } = await visitor.exec(['curl', '--silent', '--show-error', '--max-time', '25', ...route]);
     waitUnless(stdout.startsWith('{'), stdout + stderr);
-    return JSON.parse(stdout) as { visits: number; limits: string[] };
+    return JSON.parse(stdout) as Page;
   });
+
+/** Returns the limits under which the page ran. The site's sandbox hides the cgroups, so they are read on the node. */
+async function readLimits(node: Machine, { memoryLimit, cgroup }: Page): Promise<string[]> {
+  const limits = await node.run(`cd '/sys/fs/cgroup${cgroup}' && cat memory.max cpu.max`);
+  return [memoryLimit, ...limits.trim().split('\n')];
+}
 
 async function installMissing(manager: Machine, name: string): Promise<void> {
   await until(`the node to report that it lacks ${name}`, () =>
@@ -91,18 +103,21 @@ async function limitPhp({ manager, nodes: [node] }: Installation): Promise<void>
   await follow(manager, 'php.md', 'directorate sites update shop --php-version');
   await follow(manager, 'php.md', 'directorate sites update shop --max-memory');
   await until('PHP has the new limits', async () => {
-    const { limits } = await visit();
+    const limits = await readLimits(node, await visit());
     waitUnless(limits.join() === LIMITS.join(), limits.join());
   });
   // systemd then writes its own settings to the cgroups again. Every package with a unit causes this.
   await node.run('systemctl daemon-reload');
-  expectEqual((await visit()).limits, LIMITS, 'the limits after a reload of systemd');
+  expectEqual(await readLimits(node, await visit()), LIMITS, 'the limits after a reload of systemd');
 }
 
-async function runCronJob({ manager }: Installation): Promise<void> {
+async function runCronJob({ manager, nodes: [node] }: Installation): Promise<void> {
   for (const verb of ['add', 'run ', 'runs']) await follow(manager, 'sites.md', `directorate sites cron-jobs ${verb}`);
   const output = await follow(manager, 'sites.md', 'directorate sites cron-jobs output');
-  expect(output.includes('"visits"') && output.includes(String(2 ** 30)), `the job's output: ${output}`);
+  const [page] = /\{"visits".*\}/.exec(output) ?? [];
+  expect(page !== undefined, `the job's output: ${output}`);
+  const [, ...cgroupLimits] = await readLimits(node, JSON.parse(page) as Page);
+  expectEqual(cgroupLimits, LIMITS.slice(1), 'the limits of the job');
   await manager.run('directorate sites cron-jobs remove shop wp-cron --wait');
   const log = await follow(manager, 'sites.md', 'directorate sites logs shop');
   expect(log.includes('/wp-cron.php'), `the access log: ${log}`);
@@ -170,7 +185,7 @@ async function reboot({ manager, nodes: [node] }: Installation): Promise<void> {
   await node.boot();
   const after = await visit();
   expect(after.visits > before.visits, `only ${after.visits} of ${before.visits} visits are left`);
-  expectEqual(after.limits, LIMITS, 'the limits after the reboot');
+  expectEqual(await readLimits(node, after), LIMITS, 'the limits after the reboot');
   await untilRedirected();
   await uploadPage(manager);
   await until('the site passes its test', () => follow(manager, 'sites.md', 'directorate sites verify'));
