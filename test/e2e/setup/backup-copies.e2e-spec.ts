@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readManagerConfig } from '#libs/config';
 import { SpawnRunner } from '#libs/host';
+import { freePort } from '#libs/testing';
 import { copyBackup } from '../../../apps/manager/src/backup/copies/copy-backup.js';
 import { systemClock } from '../../../apps/node-agent/src/shared/clock.js';
 import { Restic } from '../../../apps/node-agent/src/sites/backups/restic.js';
@@ -92,11 +93,26 @@ describe('a copy of a backup', () => {
     expect(await readdir(path)).toEqual([second]);
   });
 
-  it('reports why it cannot be copied to another host', async () => {
-    const nobody = `sftp://nobody@127.0.0.1:${port}/srv`;
-    await expect(copy(nobody, NIGHTS[0] ?? '')).rejects.toThrow(
-      /The backup could not be copied to nobody@127\.0\.0\.1/,
+  it("reports a refused login, and how to test it as the manager's user", async () => {
+    await expect(copy(`sftp://nobody@127.0.0.1:${port}/srv`, NIGHTS[0] ?? '')).rejects.toMatchObject({
+      message: expect.stringMatching(
+        /^The backup could not be copied to nobody@127\.0\.0\.1: .*Permission denied/,
+      ) as string,
+      hint: expect.stringContaining(`runuser -u root -- sftp -P ${port}`) as string,
+    });
+  });
+
+  it('reports a host that does not answer', async () => {
+    await expect(copy(`sftp://root@127.0.0.1:${await freePort()}/srv`, NIGHTS[0] ?? '')).rejects.toThrow(
+      'Connection refused',
     );
+  });
+
+  it('reports a host whose key has changed', async () => {
+    const knownHosts = join(dir, 'state', 'backup-known-hosts');
+    await writeFile(knownHosts, `[127.0.0.1]:${port} ${await readFile(join(dir, 'key.pub'), 'utf8')}`);
+    const copying = copy(`sftp://root@127.0.0.1:${port}/srv`, NIGHTS[0] ?? '').finally(() => rm(knownHosts));
+    await expect(copying).rejects.toThrow('Host key verification failed');
   });
 });
 

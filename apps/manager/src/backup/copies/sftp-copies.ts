@@ -1,6 +1,7 @@
+import { userInfo } from 'node:os';
 import { basename } from 'node:path';
 import type { BackupPlace } from '#libs/config';
-import { DomainError } from '#libs/errors';
+import { DomainError, messageOf } from '#libs/errors';
 import type { CommandRunner } from '#libs/installation';
 import type { Copies } from './copies.js';
 
@@ -16,6 +17,8 @@ export interface SftpAccess {
 
 /** The timeout for one run of sftp. It is long enough to transfer a large backup over a slow connection. */
 const TIMEOUT_MS = 3_600_000;
+/** sftp prints this after any failure of ssh. The cause is in the line before it. */
+const CONNECTION_ENDED = /^(Connection closed\.?\s*$|Couldn't read packet)/;
 
 /** Keeps copies on another host, using sftp(1) from OpenSSH. */
 export class SftpCopies implements Copies {
@@ -53,44 +56,41 @@ export class SftpCopies implements Copies {
     const key = keyFile === undefined ? [] : ['-i', keyFile, '-o', 'IdentitiesOnly=yes'];
     const options = [
       'BatchMode=yes',
+      'LogLevel=ERROR',
       'ConnectTimeout=20',
       'ServerAliveInterval=15',
       'ServerAliveCountMax=4',
       'StrictHostKeyChecking=accept-new',
       `UserKnownHostsFile=${knownHosts}`,
     ].flatMap((option) => ['-o', option]);
-    const { stdout } = await commands
+    const destination = `${account}@${host.includes(':') ? `[${host}]` : host}`;
+    const { exitCode, stdout, stderr } = await commands
       .run({
         program: user === undefined ? 'sftp' : 'runuser',
-        args: [
-          ...asUser,
-          '-q',
-          '-b',
-          '-',
-          '-P',
-          String(port),
-          ...key,
-          ...options,
-          `${account}@${host.includes(':') ? `[${host}]` : host}`,
-        ],
+        args: [...asUser, '-b', '-', '-P', String(port), ...key, ...options, destination],
         stdin: `${lines.join('\n')}\n`,
         timeoutMs: TIMEOUT_MS,
+        // The runner's own error would cut off the end of ssh's long warning about a changed host key.
+        expectedExitCodes: [0, 1, 255],
       })
       .catch((error: unknown) => {
-        throw new DomainError(
-          'unavailable',
-          `The backup could not be copied to ${account}@${host}: ${lastLine(error)}`,
-          {
-            hint: `Test the connection from this host: ${user === undefined ? 'sftp' : `runuser -u ${user} -- sftp`} -P ${port}${keyFile === undefined ? '' : ` -i ${keyFile}`} ${account}@${host}`,
-            cause: error,
-          },
-        );
+        throw this.explainFailure(messageOf(error));
       });
+    if (exitCode !== 0) throw this.explainFailure(stderr);
     // In batch mode, sftp echoes each command.
     return stdout.replaceAll(/^sftp> .*$/gm, '');
+  }
+
+  private explainFailure(output: string): DomainError {
+    const { host, port, user: account } = this.place;
+    const { user = userInfo().username, keyFile } = this.access;
+    const lines = output.trim().split(/\r?\n/);
+    const reason = lines.findLast((line) => !CONNECTION_ENDED.test(line)) ?? lines[0];
+    const key = keyFile === undefined ? '' : ` -i ${keyFile}`;
+    return new DomainError('unavailable', `The backup could not be copied to ${account}@${host}: ${reason}`, {
+      hint: `Test the connection from this host: runuser -u ${user} -- sftp -P ${port}${key} ${account}@${host}`,
+    });
   }
 }
 
 const quoted = (text: string): string => `"${text.replaceAll(/["\\]/g, String.raw`\$&`)}"`;
-const lastLine = (error: unknown): string =>
-  (error instanceof Error ? error.message : String(error)).trim().split('\n').at(-1) ?? '';
