@@ -38,7 +38,8 @@ export const install: Chapter = {
     await manager.run('directorate password', { stdin: `${password}\n${PASSWORD}\n` });
     await manager.run(DOCTOR());
     expect((await manager.run(TOKEN({ NAME: 'monitoring' }))).includes('dt_'), 'directorate-manager printed no token');
-    const again = await manager.run(SETUP);
+    // This is the PATH of cron, and of su without a dash.
+    const again = await manager.run(`PATH=/usr/bin:/bin /usr/sbin/${SETUP}`);
     expect(again.includes('unchanged') && again.includes('as before'), `a second setup changes something: ${again}`);
 
     await manager.run('systemctl restart directorate-manager');
