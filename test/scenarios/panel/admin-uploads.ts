@@ -121,7 +121,7 @@ async function planAccountImports(cluster: HostingCluster, page: Page): Promise<
   await press(page, 'Show the plan');
   await page.getByText('moved_second').first().waitFor();
   // The site of the earlier steps has one of the account's domains, so the import ends with its plan.
-  const refusal = await cluster.cli('accounts', 'import', await packWithDatabase('moved_third')).catch(String);
+  const refusal = await cluster.cliRefused('accounts', 'import', await packWithDatabase('moved_third'));
   expect(refusal.includes('Correct the plan'), refusal);
   await page.reload();
   await page.getByText('moved_third').first().waitFor();

@@ -5,6 +5,7 @@ import type { Schemas } from '#libs/api-client';
 import { DATABASE_PORT } from '#libs/contracts';
 import { EXPORT_ROOT } from '#libs/storage';
 import { BIND_MOUNT_AGENT } from '../../../lab/src/cluster/agent.js';
+import type { ExecResult } from '../../../lab/src/index.js';
 import type { LabMachine } from '../../../lab/src/index.js';
 import { bindFolder, giveOwnFolders } from '../../../lab/src/machines/own-folders.js';
 import { fetchWordpressArchive } from '../../../lab/src/programs/wordpress-archive.js';
@@ -124,11 +125,21 @@ export class HostingCluster {
   }
 
   async cliWithin(timeoutMs: number, ...words: string[]): Promise<string> {
-    const options = { env: { NODE_EXTRA_CA_CERTS: this.ca.rootFile }, timeoutMs };
-    const argv = [...this.nodes.cliArgv(MANAGER.quorumIp), ...words];
-    const { exitCode, stdout, stderr } = await this.client.exec(argv, options);
+    const { exitCode, stdout, stderr } = await this.runCli(timeoutMs, words);
     expect(exitCode === 0, `directorate ${words.join(' ')}: ${stderr}`);
     return stdout + stderr;
+  }
+
+  /** Runs a `directorate` command that must fail, and returns all that it prints. */
+  async cliRefused(...words: string[]): Promise<string> {
+    const { exitCode, stdout, stderr } = await this.runCli(PATIENCE_MS, words);
+    expect(exitCode !== 0, `directorate ${words.join(' ')} was not refused: ${stdout}`);
+    return stdout + stderr;
+  }
+
+  private runCli(timeoutMs: number, words: readonly string[]): Promise<ExecResult> {
+    const options = { env: { NODE_EXTRA_CA_CERTS: this.ca.rootFile }, timeoutMs };
+    return this.client.exec([...this.nodes.cliArgv(MANAGER.quorumIp), ...words], options);
   }
 
   /** Creates a site with WordPress in one command, and returns the login of its admin. */
