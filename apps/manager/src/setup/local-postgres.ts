@@ -12,7 +12,6 @@ const NAME = /^[a-z_][a-z0-9_-]{0,62}$/;
 const STARTING = /the database system is (starting up|not yet accepting connections|in recovery mode)/;
 const STARTING_PAUSE_MS = 500;
 const NOT_RUNNING = /failed: (No such file or directory|Connection refused)/;
-const EFFECT = 'The manager stores all its data there and cannot work without it.';
 const OTHER_SERVER = 'or use your own server with --database-url';
 
 interface Server {
@@ -92,11 +91,10 @@ export class LocalPostgres {
     if (clusters.stdout.trim() !== '') return null;
     const { stdout } = await commands.run({ program: 'psql', args: ['--version'] });
     const [version = 'VERSION'] = /\d+/.exec(stdout) ?? [];
-    return fault(WHAT, {
-      found: "it has no cluster, for example because the host's locale was missing when it was installed",
-      effect: EFFECT,
-      mend: `LC_ALL=C.UTF-8 pg_createcluster ${version} main --start, ${OTHER_SERVER}`,
-    });
+    return unusable(
+      "it has no cluster, for example because the host's locale was missing when it was installed",
+      `LC_ALL=C.UTF-8 pg_createcluster ${version} main --start, ${OTHER_SERVER}`,
+    );
   }
 
   private async server(): Promise<Server> {
@@ -118,37 +116,25 @@ export class LocalPostgres {
   }
 }
 
+const unusable = (found: string, advice: string): Finding =>
+  fault(WHAT, { found, effect: 'The manager stores all its data there and cannot work without it.', mend: advice });
+
 function refused(words: string): Finding {
   if (
     /user postgres does not exist|No such file or directory$|failed to execute|must install/m.test(words) &&
     !words.includes('on socket')
   ) {
-    return fault(WHAT, {
-      found: 'it is not installed',
-      effect: EFFECT,
-      mend: `apt install postgresql, ${OTHER_SERVER}`,
-    });
+    return unusable('it is not installed', `apt install postgresql, ${OTHER_SERVER}`);
   }
   if (STARTING.test(words)) {
-    return fault(WHAT, {
-      found: 'it is still starting',
-      effect: EFFECT,
-      mend: 'Wait until pg_isready succeeds. The log in /var/log/postgresql shows the progress.',
-    });
+    return unusable(
+      'it is still starting',
+      'Wait until pg_isready succeeds. The log in /var/log/postgresql shows the progress.',
+    );
   }
-  if (NOT_RUNNING.test(words)) {
-    return fault(WHAT, {
-      found: 'it is not running',
-      effect: EFFECT,
-      mend: `systemctl start postgresql, ${OTHER_SERVER}`,
-    });
-  }
+  if (NOT_RUNNING.test(words)) return unusable('it is not running', `systemctl start postgresql, ${OTHER_SERVER}`);
   const advice = /authentication|password|pg_hba/.test(words)
     ? 'Allow peer authentication for the user postgres on the Unix socket'
     : 'Look for the cause in /var/log/postgresql';
-  return fault(WHAT, {
-    found: /psql: error: (.+)/.exec(words)?.[1] ?? words,
-    effect: EFFECT,
-    mend: `${advice}, ${OTHER_SERVER}`,
-  });
+  return unusable(/psql: error: (.+)/.exec(words)?.[1] ?? words, `${advice}, ${OTHER_SERVER}`);
 }

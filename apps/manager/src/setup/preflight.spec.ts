@@ -49,14 +49,14 @@ describe(LocalPostgres.name, () => {
   it.each([
     ['', 'LC_ALL=C.UTF-8 pg_createcluster 17 main --start'],
     ['17 main 5432 down postgres /var/lib/postgresql/17/main\n', 'systemctl start postgresql'],
-  ])('says how to get a running server if the clusters are %j', async (clusters, mend) => {
+  ])('says how to get a running server if the clusters are %j', async (clusters, advice) => {
     const answers: Record<string, Site> = {
       runuser: failed(`${PSQL_FAILED} No such file or directory`),
       pg_lsclusters: site({ stdout: clusters }),
       psql: site({ stdout: 'psql (PostgreSQL) 17.6 (Debian 17.6-0+deb13u1)\n' }),
     };
     const commands: Site['commands'] = { run: (command) => answers[command.program]!.commands.run(command) };
-    expect((await new LocalPostgres({ ...site({}), commands }, 0).check()).mend).toContain(mend);
+    expect((await new LocalPostgres({ ...site({}), commands }, 0).check()).mend).toContain(advice);
   });
 
   it.each(['starting up', 'not yet accepting connections', 'in recovery mode'])(
