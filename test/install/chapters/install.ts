@@ -38,7 +38,7 @@ export const install: Chapter = {
     await manager.run('directorate password', { stdin: `${password}\n${PASSWORD}\n` });
     await manager.run(DOCTOR());
     expect((await manager.run(TOKEN({ NAME: 'monitoring' }))).includes('dt_'), 'directorate-manager printed no token');
-    // This is the PATH of cron, and of su without a dash.
+    // The setup must also work without /usr/sbin in the PATH, as in a cron job.
     const again = await manager.run(`PATH=/usr/bin:/bin /usr/sbin/${SETUP}`);
     expect(again.includes('unchanged') && again.includes('as before'), `a second setup changes something: ${again}`);
 

@@ -70,7 +70,8 @@ export class SftpCopies implements Copies {
         args: [...asUser, '-b', '-', '-P', String(port), ...key, ...options, destination],
         stdin: `${lines.join('\n')}\n`,
         timeoutMs: TIMEOUT_MS,
-        // The runner's own error would cut off the end of ssh's long warning about a changed host key.
+        // Failures are handled below, with the whole output. A thrown error holds only its start, but ssh names a
+        // changed host key at the end of a long warning.
         expectedExitCodes: [0, 1, 255],
       })
       .catch((error: unknown) => {
