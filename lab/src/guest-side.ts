@@ -24,6 +24,7 @@ export interface GuestPlan {
   readonly kernel: GuestKernel;
   readonly accelerator: Accelerator;
   readonly memoryMb: number;
+  readonly kernelArguments: readonly string[] | undefined;
   readonly writablePaths: readonly string[];
   readonly signal: AbortSignal | undefined;
 }
@@ -46,8 +47,9 @@ export async function bootGuest(plan: GuestPlan, own?: MachineLayout): Promise<G
   await writeFile(initramfs, archive);
   const consoleLog = join(plan.stateDir, `${prefix}guest-console.log`);
   await rm(consoleLog, { force: true });
+  const { accelerator, memoryMb, kernelArguments } = plan;
   const argv = guestArgv(
-    { accelerator: plan.accelerator, kernelImage: plan.kernel.image, initramfs, memoryMb: plan.memoryMb },
+    { accelerator, kernelImage: plan.kernel.image, initramfs, memoryMb, kernelArguments },
     {
       writableShares,
       disk: own?.spec.disk?.file,

@@ -54,6 +54,8 @@ export interface LabOptions {
   readonly writablePaths?: readonly string[];
   readonly onStep?: (step: LabStep) => void;
   readonly guestMemoryMb?: number;
+  /** Further arguments for the kernel of each guest, such as `ipv6.disable=1`. */
+  readonly guestKernelArguments?: readonly string[];
   /** Aborting this signal stops `Lab.up` between two steps, and takes down whatever it has created. */
   readonly signal?: AbortSignal;
 }

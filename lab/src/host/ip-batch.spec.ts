@@ -22,7 +22,7 @@ describe(switchBatch.name, () => {
   });
 
   it('creates tap devices on the host, and uses the existing cards of the guest', () => {
-    expect(switchBatch(layout, [], 'tap')).toContain('tuntap add dev tap1 mode tap\nlink set tap1 addrgenmode none\n');
+    expect(switchBatch(layout, [], 'tap')).toContain('tuntap add dev tap1 mode tap\nlink set tap1 master br1 up\n');
     expect(switchBatch(layout, [], 'card')).toContain('link set eth1 master br1 up\n');
   });
 });

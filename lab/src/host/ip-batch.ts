@@ -21,7 +21,7 @@ export function switchBatch(layout: LabLayout, machines: readonly MachineLayout[
   return lines([
     ...layout.segments.flatMap((_name, segment) => [
       `link add ${bridgeName(segment)} type bridge stp_state 0 forward_delay 0 mcast_snooping 0`,
-      `link set ${bridgeName(segment)} addrgenmode none up`,
+      `link set ${bridgeName(segment)} up`,
       ...uplinkLines(segment, uplink),
     ]),
     ...machines.flatMap((machine, index) =>
@@ -59,7 +59,7 @@ function uplinkLines(segment: number, uplink: Uplink): string[] {
 }
 
 function portLines(port: string, segment: number): string[] {
-  return [`link set ${port} addrgenmode none`, `link set ${port} master ${bridgeName(segment)} up`];
+  return [`link set ${port} master ${bridgeName(segment)} up`];
 }
 
 function bridgeName(segment: number): string {

@@ -41,7 +41,7 @@ export function networkScript(layout: LabLayout, side: NetworkSide): string {
     // A mount namespace can be bind-mounted only below a mount that does not propagate (mount_namespaces(7)).
     commandLine(['mount', '--bind', namespaceFolder, namespaceFolder]),
     commandLine(['mount', '--make-private', namespaceFolder]),
-    commandLine(inSwitch(sysctl(SWITCH_SYSCTLS))),
+    toleratingMissingIpv6(inSwitch(sysctl(SWITCH_SYSCTLS))),
     ...machines.flatMap((machine) => machineLines(namespaceFolder, machine)),
     withInput(inSwitch(['ip', '-batch', '-']), switchBatch(layout, side.machines, side.uplink)),
     ...machines.map((machine) => withInput(['ip', '-netns', machine.namespace, '-batch', '-'], machineBatch(machine))),
@@ -59,7 +59,7 @@ export function ownGuestScript(machine: MachineLayout, index: number): string {
   );
   return [
     'set -e',
-    commandLine(sysctl([`kernel.hostname=${machine.spec.name}`, ...MACHINE_SYSCTLS])),
+    toleratingMissingIpv6(sysctl([`kernel.hostname=${machine.spec.name}`, ...MACHINE_SYSCTLS])),
     withInput(['ip', '-batch', '-'], cards.join('') + machineBatch(machine)),
     ...(disk === undefined ? [] : diskCommands(disk.mountPoint).map((argv) => commandLine(withProgramPath(argv)))),
   ].join('\n');
@@ -87,7 +87,7 @@ function machineLines(folder: string, machine: MachineLayout): string[] {
   return [
     commandLine(['touch', files.mount, files.hostName]),
     onSomeProcessor([...keep, ...argvInNetwork(machine.namespace, mountSysfs)]),
-    commandLine(argvInside(files, sysctl([`kernel.hostname=${machine.spec.name}`, ...MACHINE_SYSCTLS]))),
+    toleratingMissingIpv6(argvInside(files, sysctl([`kernel.hostname=${machine.spec.name}`, ...MACHINE_SYSCTLS]))),
   ];
 }
 
@@ -101,9 +101,13 @@ function onSomeProcessor(argv: string[]): string {
   return [commandLine(argv), ...elsewhere].join(' || ');
 }
 
-/** Skips settings that this kernel lacks, for example when it has no IPv6. */
 function sysctl(settings: readonly string[]): string[] {
   return [BUSYBOX, 'sysctl', '-e', '-q', '-w', ...settings];
+}
+
+/** busybox's sysctl skips the settings that the kernel lacks, but still fails afterwards. */
+function toleratingMissingIpv6(argv: string[]): string {
+  return `${commandLine(argv)} || test ! -d /proc/sys/net/ipv6`;
 }
 
 function withInput(argv: readonly string[], input: string): string {

@@ -7,6 +7,8 @@ export interface GuestHardware {
   readonly kernelImage: string;
   readonly initramfs: string;
   readonly memoryMb: number;
+  /** Further arguments for the kernel. */
+  readonly kernelArguments?: readonly string[] | undefined;
 }
 
 export interface GuestDevices {
@@ -58,7 +60,7 @@ export function bareGuestArgv(hardware: GuestHardware): string[] {
     '-initrd',
     hardware.initramfs,
     '-append',
-    KERNEL_ARGUMENTS,
+    [KERNEL_ARGUMENTS, ...(hardware.kernelArguments ?? [])].join(' '),
   ];
 }
 

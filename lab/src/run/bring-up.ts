@@ -139,6 +139,7 @@ async function planGuests(
     kernel,
     accelerator: hasKvm ? 'kvm' : 'tcg',
     memoryMb: await guestMemoryMb(options.guestMemoryMb),
+    kernelArguments: options.guestKernelArguments,
     writablePaths: [join(stateDir, 'machines'), ...(options.writablePaths ?? []).map((path) => resolve(path))],
     signal: options.signal,
   };

@@ -11,6 +11,7 @@ import { managerPair } from '../redundancy/manager-pair/pair-suite.js';
 import { tieBreakerPower } from '../redundancy/manager-pair/tie-breaker-power.js';
 import { twoMachines } from '../redundancy/manager-pair/two-machines.js';
 import { twoNetworks } from '../nodes/network/network-suite.js';
+import { ipv4OnlyKernel } from '../nodes/network/no-ipv6.js';
 import { overlayNetwork } from '../nodes/overlay/overlay-suite.js';
 import { redundancyGroups } from '../redundancy/groups-suite.js';
 import { fiveVoters } from '../redundancy/majority-lost.js';
@@ -37,6 +38,7 @@ export const SUITES: readonly Suite<unknown>[] = [
   overlayNetwork,
   firewallMembers,
   firewallBalancing,
+  ipv4OnlyKernel,
   demonstrations,
   redundancyGroups,
   fiveVoters,

@@ -17,7 +17,7 @@ export interface ScenarioPlace {
 /** What the clusters of all scenarios have in common. */
 export function planCluster(
   { projectDir, stateDir, say }: ScenarioPlace,
-  lab: Pick<LabOptions, 'name' | 'machines'>,
+  lab: Pick<LabOptions, 'name' | 'machines' | 'kernel' | 'guestKernelArguments'>,
 ): Omit<ClusterPlan, 'members' | 'managers'> {
   return {
     name: 'scenarios',

@@ -12,7 +12,11 @@ export interface ClusterPlace extends ScenarioPlace {
   readonly machines?: readonly MachineSpec[];
   /** A smaller cluster: the name of its lab, and its members. */
   readonly only?: { readonly name: string; readonly members: readonly ScenarioMember[] };
+  /** If true, no machine has an IPv6 address, and the guest's kernel cannot even open an IPv6 socket. */
+  readonly isIpv4Only?: boolean;
 }
+
+const KERNEL_WITHOUT_IPV6 = { kernel: 'guest', guestKernelArguments: ['ipv6.disable=1'] } as const;
 
 interface Session {
   readonly token: string;
@@ -35,11 +39,14 @@ export class ScenarioCluster extends LabCluster {
   static async up(place: ClusterPlace): Promise<ScenarioCluster> {
     const members = place.only?.members ?? [DIRECTOR, ...NODES, SPARE];
     const machinesDir = join(place.stateDir, 'lab', 'machines');
-    const machines = labMachines(place.machines, place.only?.members);
+    const { isIpv4Only = false } = place;
+    const keepUsable = <T extends { readonly addresses: readonly string[] }>(one: T): T =>
+      isIpv4Only ? { ...one, addresses: one.addresses.filter((address) => !address.includes(':')) } : one;
+    const machines = labMachines(place.machines, place.only?.members).map(keepUsable);
     const prepared = await prepareCluster({
-      ...planCluster(place, { name: place.only?.name ?? 'dscn', machines }),
-      managers: [{ name: MANAGER.name, addresses: [MANAGER.ipv4, MANAGER.ipv6, MANAGER.quorumIp] }],
-      members: members.map((member) => describeAgent(member, { ...place, machinesDir })),
+      ...planCluster(place, { name: place.only?.name ?? 'dscn', machines, ...(isIpv4Only && KERNEL_WITHOUT_IPV6) }),
+      managers: [keepUsable({ name: MANAGER.name, addresses: [MANAGER.ipv4, MANAGER.ipv6, MANAGER.quorumIp] })],
+      members: members.map((member) => keepUsable(describeAgent(member, { ...place, machinesDir }))),
       latecomers: members.includes(SPARE) ? [SPARE.name] : [],
       machinesDir,
     });

@@ -1,4 +1,5 @@
 import type { Schemas } from '#libs/api-client';
+import type { AddressFamily } from '#libs/domain';
 import { eventually, expect, expectEqual, type Measure, PATIENCE_MS } from '../../../../lab/src/checks/expect.js';
 import { mustRun } from '../../../../lab/src/programs/runner.js';
 import { RESPONDER_PORT } from '../../support/agent.js';
@@ -10,23 +11,27 @@ import { echo, HeldConnections } from '../../support/traffic.js';
 import { canConnect, runCli, turnOn } from './firewall-steps.js';
 
 /** It is also the server behind the tunnel, which needs the guest's kernel. */
-const SECOND: ScenarioMember = { ...NODE_A, roles: ['director', 'app-server'] };
+export const SECOND: ScenarioMember = { ...NODE_A, roles: ['director', 'app-server'] };
 const common = { port: RESPONDER_PORT, servers: [{ member: NODE_C }] };
 const DIRECT: ServiceInput = { ...common, name: 'direct', method: 'direct-routing', address: virtualIp('ipv4', 1) };
-const OTHERS: readonly ServiceInput[] = [
+const listOthers = (udpFamily: AddressFamily): ServiceInput[] => [
   {
     ...DIRECT,
     name: 'udp',
     protocol: 'udp',
-    address: virtualIp('ipv6', 1),
+    address: virtualIp(udpFamily, 4),
     health: { checks: [{ kind: 'tcp', port: RESPONDER_PORT }] },
   },
   { ...common, name: 'tunnel', method: 'tunneling', address: virtualIp('ipv4', 2), servers: [{ member: SECOND }] },
   { ...common, name: 'nat', method: 'masquerading', address: virtualIp('ipv4', 3) },
 ];
 
-async function proveMethods(cluster: ScenarioCluster, measure: Measure): Promise<void> {
-  for (const service of [...OTHERS, DIRECT]) {
+export async function proveMethods(
+  cluster: ScenarioCluster,
+  udpFamily: AddressFamily,
+  measure: Measure,
+): Promise<void> {
+  for (const service of [...listOthers(udpFamily), DIRECT]) {
     const id = await makeService(cluster, service);
     await untilUp(cluster, id);
     await echo(cluster, service.address, RESPONDER_PORT, service.protocol === 'udp' ? 'datagram' : 'echo');
@@ -43,10 +48,10 @@ async function proveMethods(cluster: ScenarioCluster, measure: Measure): Promise
       .filter((line) => line.includes(`${CLIENT.ipv4}:`));
     return entries.length > 0 && entries.every((line) => !line.includes('ESTABLISHED'));
   });
-  measure('direct routing, UDP over IPv6, a tunnel and masquerading work, and closed connections end on the director');
+  measure('direct routing, UDP, a tunnel and masquerading work, and closed connections end on the director');
 }
 
-async function proveFailover(cluster: ScenarioCluster, measure: Measure): Promise<void> {
+export async function proveFailover(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   await runCli(
     cluster,
     'director-settings update --failover on --failover-advert 500 --failover-transport multicast --wait',
@@ -114,7 +119,7 @@ export const firewallBalancing: Suite<ScenarioCluster> = {
       spoilsCluster: true,
       run: async (cluster, measure) => {
         await turnOn(cluster);
-        await proveMethods(cluster, measure);
+        await proveMethods(cluster, 'ipv6', measure);
         await proveFailover(cluster, measure);
       },
     },
