@@ -28,7 +28,8 @@ export async function listen(config: ManagerConfig, handle: RequestListener): Pr
   const listeners: Listener[] = [];
   if (config.apiPort !== 0) {
     const server = await createHttpsServer(config.stateDir, handle);
-    await listening(server, { port: config.apiPort, host: config.apiAddress });
+    // A kernel without IPv6 refuses `::`. Without a host, Node.js then falls back to IPv4.
+    await listening(server, { port: config.apiPort, host: config.apiAddress === '::' ? undefined : config.apiAddress });
     listeners.push({ server, where: `https://[${config.apiAddress}]:${config.apiPort}` });
   }
   if (config.httpPort !== 0) {

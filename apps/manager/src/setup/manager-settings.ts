@@ -1,5 +1,4 @@
 import { mkdir } from 'node:fs/promises';
-import { networkInterfaces } from 'node:os';
 import { type ManagerConfig, readManagerConfig, withPairDatabase } from '#libs/config';
 import { changeSettings, type Owner, readIfThere, writeWhole } from '#libs/installation';
 import { readableFor, settingsFileOf, type Site } from '../installation/site.js';
@@ -27,13 +26,9 @@ export async function completeSettings(
     );
   }
   if (!settings.has('REDIS_URL')) settings.set('REDIS_URL', ownRedis);
-  if (!hasIpv6() && !settings.has('DIRECTORATE_API_ADDRESS')) settings.set('DIRECTORATE_API_ADDRESS', '0.0.0.0');
   if (site.stateDir !== '/var/lib/directorate') settings.set('DIRECTORATE_STATE_DIR', site.stateDir);
   return withPairDatabase(readManagerConfig(Object.fromEntries(settings)));
 }
-
-const hasIpv6 = (): boolean =>
-  Object.values(networkInterfaces()).some((addresses) => addresses?.some(({ family }) => family === 'IPv6') === true);
 
 export async function writeSettings(
   site: Site,

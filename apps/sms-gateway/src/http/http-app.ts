@@ -86,6 +86,7 @@ export async function openHttp(
   limitJsonBodies(adapter.getInstance());
   routeSending(adapter.getInstance(), parts.credentials, parts.intake);
   routeCompatibleApis(adapter.getInstance(), parts);
-  await app.listen(port, '::');
+  // Fastify's default is localhost. With an empty host, Node.js listens everywhere, also if the kernel has no IPv6.
+  await app.listen(port, '');
   return app;
 }

@@ -48,7 +48,7 @@ export class HttpListener {
         main.emit('request', request, response),
       );
       this.furtherPorts.set(port, server);
-      server.listen(port, '::').on('error', (error) => {
+      server.listen(port).on('error', (error) => {
         if (!server.listening) this.furtherPorts.delete(port);
         this.complain(`Cannot serve HTTP on port ${port}: ${messageOf(error)}`);
       });
@@ -82,7 +82,7 @@ export class HttpListener {
     const secure = createServer({ ...keyPair, keepAliveTimeout }, (request, response) =>
       plain.emit('request', request, response),
     );
-    this.secure = secure.listen(port, '::').on('error', (error) => {
+    this.secure = secure.listen(port).on('error', (error) => {
       if (!secure.listening) this.secure = null;
       this.complain(`Cannot serve HTTPS on port ${port}: ${messageOf(error)}`);
     });

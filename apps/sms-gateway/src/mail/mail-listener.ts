@@ -90,7 +90,7 @@ export class MailListener {
     this.servers.set(port, server);
     // Ignore errors of client connections, which are not faults of the gateway.
     server.on('error', () => undefined);
-    const listener: Server = server.listen(port, '::');
+    const listener: Server = server.listen(port);
     listener.once('error', (error) => {
       this.servers.delete(port);
       this.options.complain(`Cannot accept e-mail on port ${port}: ${messageOf(error)}`);

@@ -31,7 +31,7 @@ export class PeerListener {
     const settings = { ca, cert, key, requestCert: true, rejectUnauthorized: true, handshakeTimeout: SILENT_MS };
     const server = createServer(settings, (socket) => this.acceptConnection(socket));
     server.on('tlsClientError', (_error, socket) => socket.destroy());
-    this.server = server.listen(port, '::').on('error', (error) => {
+    this.server = server.listen(port).on('error', (error) => {
       if (!server.listening) this.server = null;
       this.options.complain(`Cannot listen for other gateways on port ${port}: ${messageOf(error)}`);
     });

@@ -17,7 +17,7 @@ export class SmppListener {
       keyPair === null
         ? createServer({ noDelay: true }, onConnection)
         : createTlsServer({ ...keyPair, noDelay: true }, onConnection);
-    server.listen(port, '::');
+    server.listen(port);
     await once(server, 'listening');
     this.servers.push(server);
     return (server.address() as AddressInfo).port;

@@ -49,6 +49,9 @@ export function readSetting(name: string): string | null {
   }
 }
 
+/** False if the kernel was booted with `ipv6.disable=1`, and so refuses requests for IPv6 rules and routes. */
+export const hasKernelIpv6 = (): boolean => readSetting('net.ipv6.conf.all.disable_ipv6') !== null;
+
 /** Returns the values of all existing settings that match the patterns. */
 export function readSettings(patterns: readonly string[]): Record<string, string> {
   const names = new Set(patterns.flatMap(expand));

@@ -16,7 +16,7 @@ import type { CommandRunner } from '../command/command-runner.js';
 import { type Libc, loadLibc } from '../sockets/libc.js';
 import { Announcer } from './announcer.js';
 import { ChosenSender, type FrameSender } from './frame-sender.js';
-import { readSetting, readSettings, writeSetting } from './kernel-settings.js';
+import { hasKernelIpv6, readSetting, readSettings, writeSetting } from './kernel-settings.js';
 import { trackNetworkChanges } from './network-news.js';
 import type { NetworkPort, PathProbeChannel, ProbedPath, RouteAnswer } from './network-port.js';
 import { isHeld, macOf } from './own-devices.js';
@@ -91,7 +91,7 @@ export class LinuxNetwork implements NetworkPort {
       stdin: batch.map((line) => `${line}\n`).join(''),
     });
     const [addresses = '', rules4 = '', routes = ''] = stdout.split('\n');
-    const rules6 = await this.ip('-6', '-j', 'rule', 'show');
+    const rules6 = hasKernelIpv6() ? await this.ip('-6', '-j', 'rule', 'show') : '[]';
     return {
       ...parseAddresses(addresses),
       rules: [...parseRules(rules4, 'ipv4'), ...parseRules(rules6, 'ipv6')],

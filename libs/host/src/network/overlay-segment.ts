@@ -13,7 +13,7 @@ import {
   type ReturnRouting,
 } from '#libs/net';
 import type { CommandRunner } from '../command/command-runner.js';
-import { readSetting, writeSetting } from './kernel-settings.js';
+import { hasKernelIpv6, readSetting, writeSetting } from './kernel-settings.js';
 
 const FAMILY_FLAGS = { ipv4: '-4', ipv6: '-6' } as const;
 
@@ -73,8 +73,7 @@ export class OverlaySegment {
 
   /** Removes the routing rules, which would outlive the device. */
   async remove(steps: string[]): Promise<void> {
-    const hasIpv6 = readSetting('net.ipv6.conf.all.disable_ipv6') !== null;
-    for (const family of hasIpv6 ? (['ipv4', 'ipv6'] as const) : (['ipv4'] as const)) {
+    for (const family of hasKernelIpv6() ? (['ipv4', 'ipv6'] as const) : (['ipv4'] as const)) {
       const commands = planReturnRouting({ rules: [], routes: [] }, await this.readRouting(family));
       await this.change(['ip', FAMILY_FLAGS[family]], commands, steps);
     }

@@ -63,7 +63,7 @@ export class JournalServer {
   }
 
   async start(): Promise<void> {
-    const { loadTlsOptions, port, host = '::' } = this.options;
+    const { loadTlsOptions, port, host } = this.options;
     await this.handler.start();
     const asked = { requestCert: true, rejectUnauthorized: true };
     const server = createServer({ ...(await loadTlsOptions()), ...asked }, (socket) => this.acceptConnection(socket));
