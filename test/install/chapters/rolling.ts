@@ -4,7 +4,7 @@ import { makeCliArgv } from '../../shared/clients/cli.js';
 import { guideCommand, toShellArgv } from '../../shared/guides.js';
 import { expect, expectEqual, type Measure } from '../../../lab/src/checks/expect.js';
 import { CA_FILE, type Chapter, type Installation } from '../../../lab/src/install/installation.js';
-import { visitor } from '../../../lab/src/install/machine.js';
+import { type Machine, visitor } from '../../../lab/src/install/machine.js';
 import { publishNextRelease } from '../../../lab/src/install/next-release.js';
 import { serveReboots } from '../../../lab/src/install/reboots.js';
 import { PROJECT } from '../../../lab/src/install/wishes.js';
@@ -36,11 +36,39 @@ async function rebootAll(installation: Installation, admin: Admin, measure: Meas
   measure('each node has rebooted once, the active manager last');
 }
 
+/** Builds `other.deb`, a package of other software, whose installation runs `script`. */
+const buildOtherPackage = (machine: Machine, script: string): Promise<string> =>
+  machine.run(
+    `mkdir -p other/DEBIAN && cat >other/DEBIAN/postinst && chmod 755 other/DEBIAN/postinst &&
+    printf 'Package: other\\nVersion: 1\\nArchitecture: all\\nMaintainer: none\\nDescription: none\\n' >other/DEBIAN/control &&
+    dpkg-deb --build other`,
+    { stdin: `#!/bin/sh\n${script}\n` },
+  );
+
+/** Leaves dpkg's database as a power cut does. */
+async function interruptDpkg(machine: Machine): Promise<void> {
+  await buildOtherPackage(machine, 'if mkdir /root/interrupted; then kill -KILL $PPID; fi');
+  await machine.refused('dpkg --install other.deb');
+  const refusal = await machine.refused('apt-get install --only-upgrade directorate-agent');
+  expect(refusal.includes('dpkg was interrupted'), `apt's refusal: ${refusal}`);
+}
+
+/** Holds dpkg's lock as unattended-upgrades does, until the upgrade has had to wait for it. */
+async function occupyDpkg(machine: Machine): Promise<void> {
+  await buildOtherPackage(
+    machine,
+    'until grep -qs "Waiting for cache lock" /var/log/directorate-upgrade.log; do sleep 1; done',
+  );
+  await machine.run('systemd-run dpkg --install /root/other.deb');
+}
+
 async function upgradeAll(installation: Installation, admin: Admin, measure: Measure): Promise<void> {
   const { grounds, manager, nodes } = installation;
-  const [, gateway] = nodes;
+  const [standby, gateway] = nodes;
   const version = await publishNextRelease(grounds.packages, [manager, ...nodes]);
   await gateway.run(`echo '# edited' >>${SETTINGS}`);
+  await interruptDpkg(standby);
+  await occupyDpkg(gateway);
   await admin(fromGuide('upgrade --wait'));
   const { steps } = JSON.parse(await admin('directorate rolling status -o json')) as Schemas['RollingRunView'];
   expectEqual(
@@ -57,6 +85,7 @@ async function upgradeAll(installation: Installation, admin: Admin, measure: Mea
     );
   }
   await gateway.run(`grep '# edited' ${SETTINGS}`);
+  await gateway.run('grep "Waiting for cache lock" /var/log/directorate-upgrade.log');
   await untilPair('protected', manager);
   await sendSms(gateway);
   measure(`apt has upgraded each node to ${version}, the standby manager first`);

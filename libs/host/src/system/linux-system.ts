@@ -34,6 +34,8 @@ const UNATTENDED_INSTALL = [
   '--option=Dpkg::Options::=--force-confdef',
   '--option=Dpkg::Options::=--force-confold',
 ];
+/** An option of systemd-run. apt refuses to work until an interrupted installation is completed. */
+const COMPLETE_INTERRUPTED = '--property=ExecStartPre=-dpkg --configure --pending --force-confdef --force-confold';
 
 /** Reboots through systemd, and upgrades with apt in a transient unit. */
 export class LinuxSystem implements SystemPort {
@@ -73,9 +75,13 @@ export class LinuxSystem implements SystemPort {
     const unit = [
       `--unit=${UNIT}`,
       `--description=${DESCRIPTION}${attemptId}`,
+      // Other types of unit give dpkg only 90 seconds before apt starts.
+      '--service-type=oneshot',
+      '--no-block',
       '--remain-after-exit',
       `--property=StandardOutput=truncate:${UPGRADE_LOG}`,
       ...APT_ENVIRONMENT,
+      COMPLETE_INTERRUPTED,
     ];
     const args = [...unit, '--', 'apt-get', 'install', '--only-upgrade', ...UNATTENDED_INSTALL, ...wanted];
     await this.commands.run({ program: 'systemd-run', args, timeoutMs: SYSTEMD_TIMEOUT_MS });
@@ -102,8 +108,7 @@ export class LinuxSystem implements SystemPort {
       `--property=StandardOutput=append:${INSTALL_LOG}`,
       ...APT_ENVIRONMENT,
       ...maskings.flat(),
-      // apt refuses to work until an interrupted installation is completed.
-      '--property=ExecStartPre=-dpkg --configure --pending --force-confdef --force-confold',
+      COMPLETE_INTERRUPTED,
       `--property=ExecStartPre=-apt-get install --fix-broken --no-install-recommends ${UNATTENDED_INSTALL.join(' ')}`,
     ];
     const { exitCode, stderr } = await this.commands.run({
