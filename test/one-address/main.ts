@@ -11,12 +11,12 @@ import { expectRefusedSetup, hostWordpress, setUp } from './setup.js';
 
 /** V8 returns the memory of a busy phase only after a while without work. */
 const SETTLING_MS = 90_000;
-const { packages, isKept, isPreinstalled } = readOptions(process.argv.slice(2));
+const { packages, isKept, ...wanted } = readOptions(process.argv.slice(2));
 
 async function runScenario(): Promise<void> {
   const grounds = await prepare({ suite: 'trixie', packages }, say);
   say('Command 1: install the packages');
-  const server = await RentedServer.rent(grounds, isPreinstalled);
+  const server = await RentedServer.rent(grounds, wanted);
   say('Try the setup while things are in its way');
   await expectRefusedSetup(server);
   say('Command 2: set the server up');

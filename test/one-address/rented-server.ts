@@ -1,8 +1,10 @@
+import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
 import type { Schemas } from '#libs/api-client';
 import { eventually, waitUnless } from '../../lab/src/checks/expect.js';
 import { mustRun } from '../../lab/src/index.js';
 import { Machine, makeSwitch, SWITCH_ADDRESS, visitor } from '../../lab/src/install/machine.js';
+import type { BootMethod } from '../../lab/src/install/own-kernel.js';
 import { SLIM_RSPAMD } from '../../lab/src/install/slim-rspamd.js';
 import { USER_MODE_LINUX } from '../../lab/src/install/user-mode-boot.js';
 import { INSTALL_STATE } from '../../lab/src/install/wishes.js';
@@ -13,7 +15,7 @@ import { type Grounds, INSTALL_PHP } from '../../lab/src/install/grounds.js';
 
 const FIRST_ADDRESS = '10.77.0.11';
 export const NEW_ADDRESS = '10.77.0.21';
-export const IPV6_ADDRESS = '2001:db8::11';
+const IPV6_ADDRESS = '2001:db8::11';
 const IPV6_GATEWAY = '2001:db8::100';
 export const DOMAIN = 'blog.example';
 export const MAIL_HOST = 'mail.hosting.example';
@@ -24,14 +26,15 @@ const PATIENCE_MS = 300_000;
 export const WITH_APT = { timeoutMs: 2_400_000 };
 
 /** As at many providers, the IPv4 address is a /32, and the gateway is outside of it. */
-const renderInterfaces = (address: string): string => `auto vec0
-iface vec0 inet static
-  address ${address}/32
-  gateway ${SWITCH_ADDRESS}
-iface vec0 inet6 static
-  address ${IPV6_ADDRESS}/64
-  gateway ${IPV6_GATEWAY}
-`;
+const renderStanza = (address: string): string =>
+  isIPv6(address)
+    ? `iface vec0 inet6 static\n  address ${address}/64\n  gateway ${IPV6_GATEWAY}\n`
+    : `iface vec0 inet static\n  address ${address}/32\n  gateway ${SWITCH_ADDRESS}\n`;
+
+const WITHOUT_IPV6: BootMethod = {
+  ...USER_MODE_LINUX,
+  renderCommand: async (...args) => [...(await USER_MODE_LINUX.renderCommand(...args)), 'ipv6.disable=1'],
+};
 
 /** Cloud images have systemd-resolved on port 53. Its upstream is the name server of the test's CA. */
 const USE_RESOLVED = `apt install systemd-resolved && echo DNS=${SWITCH_ADDRESS}:8053 >>/etc/systemd/resolved.conf &&
@@ -60,9 +63,13 @@ export class RentedServer {
     readonly ca: TestCa,
     /** Holds the files of the clients. */
     readonly directory: string,
+    private readonly hasIpv6: boolean,
   ) {}
 
-  static async rent({ base, packages }: Grounds, isPreinstalled: boolean): Promise<RentedServer> {
+  static async rent(
+    { base, packages }: Grounds,
+    { isPreinstalled, hasIpv6 }: { isPreinstalled: boolean; hasIpv6: boolean },
+  ): Promise<RentedServer> {
     const wordpress = await fetchWordpressArchive(join(INSTALL_STATE, '..'));
     await makeSwitch();
     await mustRun(visitor, ['ip', 'address', 'add', `${IPV6_GATEWAY}/64`, 'dev', 'br0', 'nodad']);
@@ -72,13 +79,19 @@ export class RentedServer {
     await machine.run(`install -D -m 644 -t /srv/imports wordpress.tar.gz && ${SLIM_RSPAMD}`);
     await machine.run(guideCommand('wordpress.md', 'apt install'));
     if (isPreinstalled) await machine.run(PREINSTALL, WITH_APT);
-    await machine.installKernel(USER_MODE_LINUX);
+    await machine.installKernel(hasIpv6 ? USER_MODE_LINUX : WITHOUT_IPV6);
+    if (!hasIpv6) await machine.run('test ! -e /proc/net/if_inet6');
+    const server = new RentedServer(machine, ca, base.work, hasIpv6);
     await machine.run('cat >interfaces && ifdown vec0 && mv interfaces /etc/network && ifup vec0', {
-      stdin: renderInterfaces(FIRST_ADDRESS),
+      stdin: server.renderInterfaces(),
     });
     await machine.run(USE_RESOLVED);
     await pointNamesAt(ca, FIRST_ADDRESS);
-    return new RentedServer(machine, ca, base.work);
+    return server;
+  }
+
+  get addresses(): string[] {
+    return this.hasIpv6 ? [this.address, IPV6_ADDRESS] : [this.address];
   }
 
   /** Runs a `directorate` command as root on the server. */
@@ -109,7 +122,8 @@ export class RentedServer {
 
   /** The provider gives the server another address. The test's SSH client knows only the first, so it is redirected. */
   async bootAt(address: string): Promise<void> {
-    await this.machine.run('cat >/etc/network/interfaces', { stdin: renderInterfaces(address) });
+    this.address = address;
+    await this.machine.run('cat >/etc/network/interfaces', { stdin: this.renderInterfaces() });
     await this.machine.shutDown();
     const redirect = `ip daddr ${FIRST_ADDRESS} tcp dport 22 dnat to ${address}`;
     await mustRun(visitor, [
@@ -117,7 +131,10 @@ export class RentedServer {
       `table ip ssh { chain output { type nat hook output priority -100; ${redirect}; }; }`,
     ]);
     await pointNamesAt(this.ca, address);
-    this.address = address;
     await this.machine.boot();
+  }
+
+  private renderInterfaces(): string {
+    return `auto vec0\n${this.addresses.map(renderStanza).join('')}`;
   }
 }

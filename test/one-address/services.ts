@@ -1,6 +1,7 @@
 /** Each function adds one service with the commands of the manual, and returns a check by a client from outside. */
 import { randomUUID } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
+import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Schemas } from '#libs/api-client';
@@ -10,7 +11,7 @@ import { mustRun } from '../../lab/src/index.js';
 import { SWITCH_ADDRESS, visitor } from '../../lab/src/install/machine.js';
 import { listSubjects, sendMail } from '../shared/clients/mail-traffic.js';
 import { SftpClient } from '../shared/clients/sftp-client.js';
-import { DOMAIN, IPV6_ADDRESS, MAIL_HOST, type RentedServer } from './rented-server.js';
+import { DOMAIN, MAIL_HOST, type RentedServer } from './rented-server.js';
 
 export type Check = () => Promise<void>;
 
@@ -62,7 +63,8 @@ export async function addDns(server: RentedServer): Promise<Check> {
   await installPackages(server);
   await server.cli(`sites dns add ${SITE} ${DOMAIN} ${WAIT}`);
   return async () => {
-    for (const [type, address] of Object.entries({ A: server.address, AAAA: IPV6_ADDRESS })) {
+    for (const address of server.addresses) {
+      const type = isIPv6(address) ? 'AAAA' : 'A';
       for (const transport of ['+notcp', '+tcp']) {
         const answer = await mustRun(visitor, ['dig', '+short', transport, `@${address}`, DOMAIN, type]);
         waitUnless(answer.trim() === address, `The ${type} record is "${answer}".`);

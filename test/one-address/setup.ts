@@ -1,3 +1,4 @@
+import { isIPv6 } from 'node:net';
 import type { Schemas } from '#libs/api-client';
 import { expect, expectEqual, waitUnless } from '../../lab/src/checks/expect.js';
 import { SWITCH_ADDRESS, visitor } from '../../lab/src/install/machine.js';
@@ -5,7 +6,7 @@ import { Blog } from '../shared/clients/blog.js';
 import { SiteClient } from '../shared/clients/site-client.js';
 import { readWordpressLogin } from '../shared/clients/wordpress-login.js';
 import { guideCommand } from '../shared/guides.js';
-import { DOMAIN, IPV6_ADDRESS, type RentedServer, WITH_APT } from './rented-server.js';
+import { DOMAIN, type RentedServer, WITH_APT } from './rented-server.js';
 import type { Check } from './services.js';
 
 const TEST_CA = { letsencrypt: `https://${SWITCH_ADDRESS}:14000/dir --acme-roots pebble-ca.pem` };
@@ -22,9 +23,9 @@ export async function expectRefusedSetup({ machine }: RentedServer): Promise<voi
 }
 
 /** Runs at a terminal that gives no answers, so a question would fail it. Returns what the setup has printed. */
-export async function setUp({ machine, address }: RentedServer): Promise<string> {
+export async function setUp({ machine, addresses }: RentedServer): Promise<string> {
   const output = await machine.answer(guideCommand('wordpress.md', 'directorate-setup', TEST_CA), [], WITH_APT);
-  for (const text of [`${address} and ${IPV6_ADDRESS}`, '--public-address'])
+  for (const text of [addresses.join(' and '), '--public-address'])
     expect(output.includes(text), `The setup does not mention "${text}": ${output}`);
   return output;
 }
@@ -39,7 +40,8 @@ export async function hostWordpress(server: RentedServer): Promise<Check> {
     'the missing PHP extensions',
   );
   return async () => {
-    for (const sitesAddress of [server.address, `[${IPV6_ADDRESS}]`]) {
+    for (const address of server.addresses) {
+      const sitesAddress = isIPv6(address) ? `[${address}]` : address;
       const client = new SiteClient({ sitesAddress, client: visitor, directory, ca }, DOMAIN);
       // WordPress answers 501 here without PHP's XML extension.
       const sitemap = await client.request('/?sitemap=index', '--location');
