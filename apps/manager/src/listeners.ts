@@ -2,6 +2,7 @@ import { watch } from 'node:fs';
 import { chmod, rm } from 'node:fs/promises';
 import { createServer, type RequestListener, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
+import type { ListenOptions } from 'node:net';
 import { join } from 'node:path';
 import type { ManagerConfig } from '#libs/config';
 import { limitBodyTime } from './platform/http/bodies/streamed-bodies.js';
@@ -130,7 +131,7 @@ export async function closeListeners(listeners: readonly Listener[], graceMs: nu
   );
 }
 
-function listening(server: Server, where: { port: number; host: string } | { path: string }): Promise<void> {
+function listening(server: Server, where: ListenOptions): Promise<void> {
   const open = new Set<ServerResponse>();
   answering.set(server, open);
   limitBodyTime(server);
