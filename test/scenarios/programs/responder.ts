@@ -6,6 +6,7 @@
  * usage: node responder.js <name> <port>
  */
 import { createSocket } from 'node:dgram';
+import { existsSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
 
 const [name = 'unnamed', portText = '80'] = process.argv.slice(2);
@@ -28,14 +29,14 @@ function httpAnswer(): string {
 }
 
 const server = createServer(answer);
-server.listen({ port, host: '::', backlog: 511 });
+server.listen({ port, backlog: 511 });
 
-const datagrams = createSocket('udp6');
+const datagrams = createSocket(existsSync('/proc/net/if_inet6') ? 'udp6' : 'udp4');
 datagrams.on('message', (message, from) => {
   const text = message.toString('latin1');
   const reply = text === 'NAME\n' || text.startsWith('OPTIONS ') ? `${name}\n` : message;
   datagrams.send(reply, from.port, from.address);
 });
-datagrams.bind(port, '::');
+datagrams.bind(port);
 
 process.on('SIGTERM', () => process.exit(0));
