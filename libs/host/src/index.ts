@@ -15,6 +15,7 @@ export { IpvsadmDriver } from './ipvs/ipvsadm-driver.js';
 export { readConnections } from './ipvs/ipvs-proc.js';
 export { sendSyncEntries } from './ipvs/sync-sender.js';
 export { AdvertListener, type Advert } from './network/advert-listener.js';
+export { hasKernelIpv6 } from './network/kernel-settings.js';
 export { PacketSender, SocatSender } from './network/frame-sender.js';
 export { removeRoleAddresses } from './gate/carried-addresses.js';
 export { KernelGate } from './gate/kernel-gate.js';

@@ -1,6 +1,5 @@
-import { existsSync } from 'node:fs';
 import { DNS_PORT } from '#libs/contracts';
-import { BackgroundProcesses, SpawnRunner } from '#libs/host';
+import { BackgroundProcesses, hasKernelIpv6, SpawnRunner } from '#libs/host';
 import type { FeatureContext } from '../context.js';
 import type { Feature } from '../feature.js';
 import { neededIf } from '../machine/missing-packages.js';
@@ -14,7 +13,7 @@ export function dnsFeature(context: FeatureContext) {
   const part = new DnsPart({
     state: directory.pathOf('dns'),
     directory: '/var/lib/directorate-dns',
-    addresses: existsSync('/proc/net/if_inet6') ? ['0.0.0.0', '::'] : ['0.0.0.0'],
+    addresses: hasKernelIpv6() ? ['0.0.0.0', '::'] : ['0.0.0.0'],
     port: DNS_PORT,
     host: host.sites,
     runner: new SpawnRunner(),

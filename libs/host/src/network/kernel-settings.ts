@@ -49,7 +49,7 @@ export function readSetting(name: string): string | null {
   }
 }
 
-/** False if the kernel was booted with `ipv6.disable=1`. `ip -6 rule` then fails, even to list the rules. */
+/** False if the kernel was booted with `ipv6.disable=1`. Such a kernel refuses IPv6 sockets and IPv6 rules. */
 export const hasKernelIpv6 = (): boolean => readSetting('net.ipv6.conf.all.disable_ipv6') !== null;
 
 /** Returns the values of all existing settings that match the patterns. */
