@@ -29,7 +29,7 @@ export async function listen(config: ManagerConfig, handle: RequestListener): Pr
   const listeners: Listener[] = [];
   if (config.apiPort !== 0) {
     const server = await createHttpsServer(config.stateDir, handle);
-    // A kernel without IPv6 refuses `::`. Without a host, Node.js then falls back to IPv4.
+    // A kernel without IPv6 refuses `::`. If no host is given, Node.js tries `::` and falls back to `0.0.0.0`.
     await listening(server, { port: config.apiPort, host: config.apiAddress === '::' ? undefined : config.apiAddress });
     listeners.push({ server, where: `https://[${config.apiAddress}]:${config.apiPort}` });
   }

@@ -34,7 +34,7 @@ const UNATTENDED_INSTALL = [
   '--option=Dpkg::Options::=--force-confdef',
   '--option=Dpkg::Options::=--force-confold',
 ];
-/** An option of systemd-run. apt refuses to work until an interrupted installation is completed. */
+/** Makes a unit complete any interrupted installation before it starts apt, which would otherwise refuse to work. */
 const COMPLETE_INTERRUPTED = '--property=ExecStartPre=-dpkg --configure --pending --force-confdef --force-confold';
 
 /** Reboots through systemd, and upgrades with apt in a transient unit. */
@@ -75,7 +75,7 @@ export class LinuxSystem implements SystemPort {
     const unit = [
       `--unit=${UNIT}`,
       `--description=${DESCRIPTION}${attemptId}`,
-      // Other types of unit give dpkg only 90 seconds before apt starts.
+      // systemd would end dpkg after 90 seconds, but a oneshot unit has no time limit. systemd-run must not wait for it.
       '--service-type=oneshot',
       '--no-block',
       '--remain-after-exit',
