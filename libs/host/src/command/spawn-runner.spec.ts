@@ -78,6 +78,13 @@ describe.each([
     });
   });
 
+  it('keeps both ends of a long error output', async () => {
+    const script = '(echo first cause; seq --format "warning %g" 1000; echo last cause) >&2; exit 1';
+    await expect(runner.run(sh(script))).rejects.toMatchObject({
+      output: expect.stringMatching(/^first cause\n.{1,400}\n…\n.{1,400}\nlast cause$/s) as string,
+    });
+  });
+
   it('accepts the exit codes that the caller expects', async () => {
     expect(await runner.run({ ...sh('exit 1'), expectedExitCodes: [0, 1] })).toMatchObject({ exitCode: 1 });
   });

@@ -6,7 +6,7 @@ import { CommandFailed, OutputLimitExceeded } from './command-failed.js';
 
 const DEFAULT_TIMEOUT_MS = 10_000;
 const DEFAULT_OUTPUT_BYTES = 16 * 1024 * 1024;
-const SHOWN_OF_STDERR = 800;
+const SHOWN_OF_EACH_END = 400;
 
 const lineOf = (command: HostCommand): string => [command.program, ...command.args].join(' ').slice(0, 300);
 
@@ -75,9 +75,15 @@ async function collectResult(command: HostCommand, child: StartedProgram): Promi
   return result;
 }
 
+/** Some programs name the cause of a failure first, and others only after their warnings. */
+const shortenOutput = (text: string): string =>
+  text.length <= 2 * SHOWN_OF_EACH_END
+    ? text
+    : `${text.slice(0, SHOWN_OF_EACH_END)}\n…\n${text.slice(-SHOWN_OF_EACH_END)}`;
+
 function failed(command: HostCommand, result: CommandResult, signal: string | null): CommandFailed {
   const ending = signal === null ? `exit ${result.exitCode}` : `ended by ${signal}`;
-  const output = (result.stderr.trim() || result.stdout.trim()).slice(0, SHOWN_OF_STDERR);
+  const output = shortenOutput(result.stderr.trim() || result.stdout.trim());
   const exitCode = signal === null ? result.exitCode : null;
   return new CommandFailed(`${lineOf(command)}: ${ending}: ${output}`, { exitCode, signal, output });
 }
