@@ -151,9 +151,11 @@ async function start(
   if (hasChanged) steps.push(`${name}: new configuration`);
   const failures = await server.start();
   if (objection === null) return [...failures];
-  const site = siteOfLine(Number(/\.conf:(\d+)/.exec(objection)?.[1] ?? 0));
+  // nginx prints its warnings first, and they also name lines of the configuration.
+  const error = /^.*\[emerg\].*/m.exec(objection)?.[0] ?? objection;
+  const site = siteOfLine(Number(/\.conf:(\d+)/.exec(error)?.[1] ?? 0));
   const what = site === null ? 'the sites' : `the site ${site}`;
-  const message = `${name} rejected the new configuration of ${what} and keeps the previous one: ${objection}`;
+  const message = `${name} rejected the new configuration of ${what} and keeps the previous one: ${error}`;
   return [{ subject: name, message }, ...failures];
 }
 

@@ -375,6 +375,16 @@ describe(SitesPart.name, () => {
     expect(await nginxText()).toBe(before);
   });
 
+  it('ignores the warnings that nginx prints before it refuses a configuration', async () => {
+    await serve(one);
+    const line = (await nginxText()).split('\n').findIndex((text) => text.includes('one.example "'));
+    const warning = 'nginx: [warn] the "listen ... http2" directive is deprecated in /x/trial-nginx.conf:1';
+    const error = `nginx: [emerg] conflicting parameter in /x/trial-nginx.conf:${line + 2}`;
+    host.sites.objections = [null, `${warning}\n${error}`];
+    const { failures } = await serve(one, site('three', 30_003));
+    expect(failures[0]?.message).toContain(`of the site three and keeps the previous one: ${error}`);
+  });
+
   it('does not report a site as served until the server accepts its change', async () => {
     const states = (): string[] | undefined => part.report().sites?.map(({ state }) => state);
     const three = site('three', 30_003);
