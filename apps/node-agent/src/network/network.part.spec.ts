@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { directorSettings } from '#libs/contracts';
+import { CommandFailed } from '#libs/host';
 import { FakeHost } from '#libs/testing';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { NETWORK_CHECK_MS, RECONCILE_INTERVAL_MS } from '../machine-state/pace.js';
@@ -106,6 +107,14 @@ describe(NetworkPart.name, () => {
     refuse('10.0.0.100');
     await part.reconcile(virtualIps(102));
     expect(await recorded()).toEqual(['10.0.0.100', '10.0.0.102']);
+  });
+
+  it('names the command of a failed step only once', async () => {
+    const output = 'RTNETLINK answers: Operation not permitted';
+    const failure = new CommandFailed(`ip addr replace: exit 2: ${output}`, { exitCode: 2, signal: null, output });
+    vi.spyOn(host.network, 'apply').mockRejectedValue(failure);
+    const { failures } = await part.reconcile(virtualIps(100));
+    expect(failures.at(-1)).toMatchObject({ subject: expect.stringContaining('ip addr replace'), message: output });
   });
 
   it('keeps forwarding for a minute after the last masqueraded service, to notify the nodes', async () => {

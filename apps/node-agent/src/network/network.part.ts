@@ -3,7 +3,7 @@ import { messageOf } from '#libs/errors';
 import { device, ip, type DirectorVirtualService, type MachineState } from '#libs/contracts';
 import { virtualAddressesOf } from '#libs/domain';
 import { canonicalAddress } from '#libs/domain';
-import type { NetworkPort } from '#libs/host';
+import { errorOutputOf, type NetworkPort } from '#libs/host';
 import {
   concernedBy,
   findAheadOfOwn,
@@ -126,7 +126,7 @@ export class NetworkPart implements MachinePart {
         const concerns = concernedBy(step, desired);
         failures.push({
           subject: renderNetworkStep(step).join(' '),
-          message: messageOf(error),
+          message: errorOutputOf(error) || messageOf(error),
           ...(concerns === null ? {} : { concerns }),
         });
       }
