@@ -104,6 +104,12 @@ export class LinuxNetwork implements NetworkPort {
       await writeSetting(step.name, step.value);
       return;
     }
+    // The kernel itself only answers "Operation not supported".
+    if (step.kind === 'add-address' && step.address.address.includes(':') && !hasKernelIpv6())
+      throw new DomainError(
+        'unsupported-by-kernel',
+        'the kernel has no IPv6; boot the node without the argument ipv6.disable=1, or remove the address',
+      );
     const [program = '', ...args] = renderNetworkStep(step);
     await this.runner.run({ program, args });
     if (step.kind === 'add-address' && step.announce) await this.announce(step.address);

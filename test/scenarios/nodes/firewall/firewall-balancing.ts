@@ -13,7 +13,12 @@ import { canConnect, runCli, turnOn } from './firewall-steps.js';
 /** It is also the server behind the tunnel, which needs the guest's kernel. */
 export const SECOND: ScenarioMember = { ...NODE_A, roles: ['director', 'app-server'] };
 const common = { port: RESPONDER_PORT, servers: [{ member: NODE_C }] };
-const DIRECT: ServiceInput = { ...common, name: 'direct', method: 'direct-routing', address: virtualIp('ipv4', 1) };
+export const DIRECT: ServiceInput = {
+  ...common,
+  name: 'direct',
+  method: 'direct-routing',
+  address: virtualIp('ipv4', 1),
+};
 const listOthers = (udpFamily: AddressFamily): ServiceInput[] => [
   {
     ...DIRECT,

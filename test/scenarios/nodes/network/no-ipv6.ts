@@ -3,9 +3,10 @@ import { SMS_PORTS } from '#libs/contracts';
 import { eventually, expect, type Measure, PATIENCE_MS, waitUnless } from '../../../../lab/src/checks/expect.js';
 import { mustRun } from '../../../../lab/src/programs/runner.js';
 import { ScenarioCluster } from '../../support/cluster.js';
-import { DIRECTOR, NODE_C, type ScenarioMember } from '../../support/machines.js';
+import { DIRECTOR, NODE_C, type ScenarioMember, virtualIp } from '../../support/machines.js';
 import type { Suite } from '../../support/scenario.js';
-import { proveFailover, proveMethods, SECOND } from '../firewall/firewall-balancing.js';
+import { echo } from '../../support/traffic.js';
+import { DIRECT, proveFailover, proveMethods, SECOND } from '../firewall/firewall-balancing.js';
 import { canConnect, runCli, turnOn } from '../firewall/firewall-steps.js';
 
 const SERVER: ScenarioMember = { ...NODE_C, placement: 'guest' };
@@ -37,6 +38,21 @@ async function untilHealthy(cluster: ScenarioCluster): Promise<void> {
   );
 }
 
+/** An admin may add an IPv6 address without knowing how the directors were booted. */
+async function proveIpv6Explained(cluster: ScenarioCluster, measure: Measure): Promise<void> {
+  const address = virtualIp('ipv6', 9);
+  const { exitCode, stdout, stderr } = await cluster.client.exec(
+    [...cluster.cliArgv, 'addresses', 'add', address, '--wait'],
+    { timeoutMs: 2 * PATIENCE_MS },
+  );
+  const output = stdout + stderr;
+  expect(exitCode !== 0 && output.includes('ipv6.disable=1'), `the command does not name the cause: ${output}`);
+  await echo(cluster, DIRECT.address, DIRECT.port, 'echo');
+  await runCli(cluster, `addresses remove ${address} --wait`);
+  await untilHealthy(cluster);
+  measure('an IPv6 virtual IP fails with its cause, and IPv4 is still served');
+}
+
 /** Many guides on hardening a server recommend the kernel argument `ipv6.disable=1`. */
 export const ipv4OnlyKernel: Suite<ScenarioCluster> = {
   name: 'ipv4-only',
@@ -54,6 +70,7 @@ export const ipv4OnlyKernel: Suite<ScenarioCluster> = {
         await turnOn(cluster);
         await proveMethods(cluster, 'ipv4', measure);
         await untilHealthy(cluster);
+        await proveIpv6Explained(cluster, measure);
         await proveFailover(cluster, measure);
       },
     },
