@@ -114,7 +114,10 @@ describe(NetworkPart.name, () => {
     const failure = new CommandFailed(`ip addr replace: exit 2: ${output}`, { exitCode: 2, signal: null, output });
     vi.spyOn(host.network, 'apply').mockRejectedValue(failure);
     const { failures } = await part.reconcile(virtualIps(100));
-    expect(failures.at(-1)).toMatchObject({ subject: expect.stringContaining('ip addr replace'), message: output });
+    expect(failures.at(-1)).toMatchObject({
+      subject: expect.stringContaining('ip addr replace') as string,
+      message: output,
+    });
   });
 
   it('keeps forwarding for a minute after the last masqueraded service, to notify the nodes', async () => {
