@@ -17,6 +17,7 @@ const IDLE_SITES = 300;
 const IDLE_PATIENCE_MS = 15 * 60_000;
 const DEFAULT_TOLERANCE_SECONDS = 5;
 const HOG_LIMITS = { cpuPercent: 50, memoryMegabytes: 128, processes: 32, phpWorkers: 8 };
+const HOG_VISITORS = 12;
 const HOG = `<?php
 exec('for i in $(seq 40); do sleep 1 & done 2>&1');
 ini_set('memory_limit', '-1');
@@ -53,8 +54,13 @@ async function measureBesideHog(cluster: HostingCluster, timer: PageTimer): Prom
   const spec = { domains: ['hog.example'], limits: HOG_LIMITS, automaticHttps: 'disabled' };
   const hog = await cluster.create<Schemas['SiteView']>('/sites', { name: 'hog', spec });
   await cluster.writePage(hog, 'hog.php', HOG);
+  await cluster.writePage(hog, 'wait.php', '<?php usleep(300000); echo "waited";');
   const besideHog = async (): Promise<number> => {
-    const load = await cluster.nodes.machine(CLIENT).spawn(timer.curl(['http://hog.example/hog.php?[1-1000]'], 12));
+    // Start all workers first. Otherwise the children of the first ones can use up the limit on processes.
+    await timer.measure(repeat('http://hog.example/wait.php'), { atOnce: HOG_VISITORS, text: 'waited' });
+    const load = await cluster.nodes
+      .machine(CLIENT)
+      .spawn(timer.curl(['http://hog.example/hog.php?[1-1000]'], HOG_VISITORS));
     await timer.measure(FIRST_BLOG);
     const ms = await timer.measure(FIRST_BLOG).finally(() => load.kill());
     await eventually(
