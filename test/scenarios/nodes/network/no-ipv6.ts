@@ -1,5 +1,6 @@
 import type { Schemas } from '#libs/api-client';
 import { SMS_PORTS } from '#libs/contracts';
+import { messageOf } from '#libs/errors';
 import { eventually, expect, type Measure, PATIENCE_MS, waitUnless } from '../../../../lab/src/checks/expect.js';
 import { mustRun } from '../../../../lab/src/programs/runner.js';
 import { ScenarioCluster } from '../../support/cluster.js';
@@ -38,15 +39,11 @@ async function untilHealthy(cluster: ScenarioCluster): Promise<void> {
   );
 }
 
-/** An admin may add an IPv6 address without knowing how the directors were booted. */
+/** Adding an IPv6 virtual IP must fail with a message that names the kernel argument, and must not disturb IPv4. */
 async function proveIpv6Explained(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const address = virtualIp('ipv6', 9);
-  const { exitCode, stdout, stderr } = await cluster.client.exec(
-    [...cluster.cliArgv, 'addresses', 'add', address, '--wait'],
-    { timeoutMs: 2 * PATIENCE_MS },
-  );
-  const output = stdout + stderr;
-  expect(exitCode !== 0 && output.includes('ipv6.disable=1'), `the command does not name the cause: ${output}`);
+  const outcome = await runCli(cluster, `addresses add ${address} --wait`).then(() => 'it succeeded', messageOf);
+  expect(outcome.includes('ipv6.disable=1'), `adding an IPv6 address must fail with its cause: ${outcome}`);
   await echo(cluster, DIRECT.address, DIRECT.port, 'echo');
   await runCli(cluster, `addresses remove ${address} --wait`);
   await untilHealthy(cluster);
