@@ -56,7 +56,8 @@ async function measureBesideHog(cluster: HostingCluster, timer: PageTimer): Prom
   await cluster.writePage(hog, 'hog.php', HOG);
   await cluster.writePage(hog, 'wait.php', '<?php usleep(300000); echo "waited";');
   const besideHog = async (): Promise<number> => {
-    // Start all workers first. Otherwise the children of the first ones can use up the limit on processes.
+    // Make PHP-FPM start all its workers first. Once hog.php has used up the site's limit on processes, PHP-FPM cannot
+    // start more workers, and the site might never reach its limit on workers.
     await timer.measure(repeat('http://hog.example/wait.php'), { atOnce: HOG_VISITORS, text: 'waited' });
     const load = await cluster.nodes
       .machine(CLIENT)

@@ -104,7 +104,7 @@ export class LinuxNetwork implements NetworkPort {
       await writeSetting(step.name, step.value);
       return;
     }
-    // The kernel itself only answers "Operation not supported".
+    // Without this check, ip(8) would fail with "Operation not supported", which does not name the cause.
     if (step.kind === 'add-address' && step.address.address.includes(':') && !hasKernelIpv6())
       throw new DomainError(
         'unsupported-by-kernel',
