@@ -357,6 +357,27 @@ describe(decidePool.name, () => {
     expect(decision.nextDecisionInMs).toBe(30_000);
   });
 
+  describe('with a server that fails the passive check before its first probe', () => {
+    const servers = [realServer(0), realServer(1)];
+
+    it('keeps the server while it is the only one, although a sorry server has its place in the table', () => {
+      const pool = policy({ quorum: { weight: 2, hysteresis: 0 }, sorryServers: [sorryServer] });
+      const story = new Story((states) => inputOf({ servers, states, pool, onFailure: 'remove', ejected: [true] }));
+      const first = story.decide(0, 'unknown', 'down');
+      expect(first.pool).toMatchObject({ state: 'sorry', healthyServers: 1 });
+      expect(story.decide(1, 'unknown', 'down').pool).toEqual(first.pool);
+    });
+
+    it('takes the server back when the ejection ends', () => {
+      const story = new Story((states) => inputOf({ servers, states, ejected: [true] }));
+      expect(weights(story.decide(0, 'unknown', 'up'))).toEqual({ '10.0.0.1': 0, '10.0.0.2': 1 });
+      expect(texts(story.decide(29, 'unknown', 'up'), 0)).toContain(
+        'rise-fall: Taken out until 12:00:30 UTC: no answers.',
+      );
+      expect(weights(story.decide(1, 'unknown', 'up'))).toEqual({ '10.0.0.1': 1, '10.0.0.2': 1 });
+    });
+  });
+
   it('reports each check result, the conclusion, and why a sorry server is not used', () => {
     const at = new Date(NOW).toISOString();
     const check = { state: 'down', reason: 'status 503.', since: at, consecutive: 3, lastLatencyMs: null } as const;

@@ -108,7 +108,7 @@ function unproven({ present, last }: Seen, { kernel }: PoolInput): HealthDecisio
     outcome: { what: `unknown-${isHealthy ? 'in' : 'out'}`, text: `No result yet: ${why}.` },
   });
   if (kernel === null) return judged(true, 'the service is new, so the server gets traffic until a check fails');
-  const lastOutcome = last?.stages['rise-fall']?.what;
+  const lastOutcome = lastProbeOutcome(last);
   if (lastOutcome === 'unknown-in') return judged(true, 'the server gets traffic until a check fails');
   if (lastOutcome === 'unknown-out') return judged(false, 'the server gets no traffic until a check passes');
   if (
@@ -146,12 +146,25 @@ function withEjections(members: readonly Member[], { ejected, nowMs, service }: 
     if (ejection === null || !member.isHealthy || !member.isEligible) return member;
     if (allowed <= 0) {
       const text = `Fails the passive check (${clause(ejection.reason)}), but stays because too few other servers are healthy.`;
-      return { ...member, outcome: { what: 'ejection-refused', text } };
+      return { ...member, outcome: passiveOutcome(member, 'ejection-refused', text) };
     }
     allowed -= 1;
     const text = `Taken out until ${timeOfDay(ejection.untilMs)}: ${clause(ejection.reason)}.`;
-    return { ...member, isHealthy: false, outcome: { what: 'ejected', text } };
+    return { ...member, isHealthy: false, outcome: passiveOutcome(member, 'ejected', text) };
   });
+}
+
+/**
+ * Appends the result of the passive check to that of the probes, as in `unknown-in+ejected`. The next decision needs the
+ * first part if the server still has no probe result.
+ */
+function passiveOutcome({ outcome }: Member, what: string, text: string): Member['outcome'] {
+  return { what: `${outcome.what}+${what}`, text };
+}
+
+/** Returns what the previous decision concluded from the probes alone. */
+function lastProbeOutcome(last: ServerMemory | undefined): string | undefined {
+  return last?.stages['rise-fall']?.what.split('+')[0];
 }
 
 export function activeEjection(
