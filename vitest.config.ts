@@ -13,9 +13,9 @@ const shared = {
   oxc: { decorator: { legacy: true, emitDecoratorMetadata: true } },
 };
 
-/** Timeouts only end tests that hang. They are long, so that a busy machine fails nothing. */
-const patient = {
-  setupFiles: ['test/patience.ts'],
+/** Keeps chance out of the results: property tests have a fixed seed, and timeouts are long enough for a busy machine. */
+const repeatable = {
+  setupFiles: ['test/patience.ts', 'test/property-seed.ts'],
   expect: { poll: { timeout: 30_000 } },
 };
 
@@ -38,14 +38,14 @@ export default defineConfig({
       {
         ...shared,
         test: {
-          ...patient,
+          ...repeatable,
           name: 'unit',
           sequence: { groupOrder: 1 },
           isolate: false,
           execArgv,
           testTimeout: 60_000,
           hookTimeout: 120_000,
-          setupFiles: [...patient.setupFiles, 'test/no-real-programs.ts'],
+          setupFiles: [...repeatable.setupFiles, 'test/no-real-programs.ts'],
           // The default on two CPUs is one worker, which would often wait for timers.
           maxWorkers: Math.max(2, availableParallelism() - 1),
           include: ['{apps,libs,lab,bench,test}/**/*.spec.ts', 'scripts/**/*.spec.mjs'],
@@ -55,7 +55,7 @@ export default defineConfig({
       {
         ...shared,
         test: {
-          ...patient,
+          ...repeatable,
           name: 'system',
           sequence: { groupOrder: 2 },
           isolate: false,
@@ -70,7 +70,7 @@ export default defineConfig({
       {
         ...shared,
         test: {
-          ...patient,
+          ...repeatable,
           name: 'packages',
           sequence: { groupOrder: 3 },
           include: ['test/packages/**/*.spec.ts'],
@@ -81,7 +81,7 @@ export default defineConfig({
       {
         ...shared,
         test: {
-          ...patient,
+          ...repeatable,
           name: 'e2e',
           sequence: { groupOrder: 4 },
           isolate: false,
