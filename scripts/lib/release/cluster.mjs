@@ -138,7 +138,12 @@ export class ReleaseCluster {
   }
 
   runManager(...args) {
-    return run([...this.#managerProgram(), ...args], { env: this.#environment('127.0.0.1') });
+    return this.runManagerOn([], ...args);
+  }
+
+  /** Runs a command of the manager on the host that the prefix `enter` leads to, so that it sees that host's files. */
+  runManagerOn(enter, ...args) {
+    return run([...enter, ...this.#managerProgram(), ...args], { env: this.#environment('127.0.0.1') });
   }
 
   sql(statement) {

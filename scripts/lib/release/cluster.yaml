@@ -38,6 +38,31 @@ spec: { kind: firewall-mark, mark: 7, family: ipv4 }
 realServers:
   - spec: { address: 198.51.100.23, port: 8080, forwardingMethod: masquerading }
 ---
+kind: virtual-service
+name: scripted
+spec:
+  protocol: tcp
+  address: 198.51.100.80
+  port: 8000
+  health:
+    checks:
+      - { name: program, kind: program, argv: [/usr/bin/test, -d, /usr], user: daemon }
+      - { name: file, kind: file, file: /etc/debian_version }
+realServers:
+  - spec: { address: 198.51.100.24 }
+---
+kind: address-provider
+name: router
+spec: { type: program, program: move-ip, addresses: [203.0.113.7], secret: a password of a release }
+---
+kind: firewall
+name: cluster
+spec: { enabled: true, memberNetworks: [198.51.100.1] }
+---
+kind: firewall-rule
+name: node-exporter
+spec: { ports: [tcp/9100], sources: [198.51.100.7], roles: [app-server] }
+---
 kind: director-settings
 spec: { timeouts: { tcpSeconds: 700 } }
 ---
@@ -69,6 +94,10 @@ kind: service-domain
 name: panel
 spec: { domain: panel.hosting.example, service: panel }
 ---
+kind: service-domain
+name: adminer
+spec: { domain: db.hosting.example, service: adminer }
+---
 kind: store
 name: main
 spec: { nodeId: web-1, sizeBytes: 10737418240 }
@@ -77,10 +106,20 @@ kind: database-service
 name: main
 spec: { nodeId: web-1, memoryMegabytes: 128 }
 ---
+kind: plan
+name: small
+spec: { diskMegabytes: 4096, sites: 3, databases: 3, mailboxes: 10, mailsPerHour: 50 }
+---
+kind: account
+name: acme
+spec: { plan: small, email: owner@blog.example, externalId: '4711' }
+---
 kind: site
 name: blog
 spec:
   {
+    account: acme,
+    allowsShell: true,
     domains: [blog.example, www.blog.example],
     store: main,
     quotaBytes: 1073741824,
@@ -93,6 +132,20 @@ spec:
 kind: site
 name: closed
 spec: { domains: [closed.example], store: main, virtualIp: 198.51.100.81, state: suspended }
+---
+kind: redirect
+site: blog
+name: old-page
+spec: { path: /old, target: /, status: 308 }
+---
+kind: protected-directory
+site: blog
+name: staff
+spec: { path: /staff, user: staff, password: a password of a release }
+---
+kind: trusted-proxy
+name: balancer
+spec: { networks: [198.51.100.4], sites: [blog] }
 ---
 kind: upload-account
 site: blog

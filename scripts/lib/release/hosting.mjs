@@ -1,5 +1,6 @@
 // Runs the sites of cluster.yaml on a node of the release, backs them up, and records what their users rely on.
 import { X509Certificate } from 'node:crypto';
+import { join } from 'node:path';
 import { addCertificates } from './certificates.mjs';
 import { PASSWORD, PORTABLE_AGENT } from './cluster.mjs';
 import { PATH, run, waitFor } from './processes.mjs';
@@ -8,9 +9,10 @@ const ADDRESS = '198.51.100.31';
 const MAIL_ADDRESS = '198.51.100.26';
 const MAILBOX = 'info@blog.example';
 const HOME = '/srv/exported-stores/main/blog';
-const SETTINGS = { DIRECTORATE_AGENT_DIR: '/var/lib/directorate/agent', DIRECTORATE_AGENT_BACKUP_TO: '/srv/backups' };
+const SETTINGS = { DIRECTORATE_AGENT_DIR: '/var/lib/directorate/agent' };
+const DESTINATION = '/srv/backups';
 /** The sites' files and MariaDB's data are left out, so that the tests can get them only from the backups. */
-const KEPT = ['var/lib/directorate/agent', 'var/lib/directorate-dns', 'etc/directorate/backup-password', 'srv/backups'];
+const KEPT = ['var/lib/directorate/agent', 'var/lib/directorate-dns', DESTINATION.slice(1)];
 
 const renderPage = (title) => `<?php
 $database = new mysqli('localhost', 'blog_wp', '${PASSWORD}', 'blog_wp');
@@ -29,24 +31,35 @@ export async function addHostingNode(cluster) {
   const enter = await cluster.addHost(ADDRESS);
   const options = { program: PORTABLE_AGENT, settings: SETTINGS };
   const node = await cluster.addNode('web-1', ['storage', 'app-server', 'dns', 'mail'], ADDRESS, enter, options);
-  return { ...node, exec: (...argv) => run([...enter, ...argv], { env: { PATH } }) };
+  return { ...node, enter, exec: (...argv) => run([...enter, ...argv], { env: { PATH } }) };
 }
 
-/** Writes the node's files to `archive`, and returns what visitors and owners of the sites got from the release. */
-export async function recordHosting(cluster, node, archive) {
+/**
+ * Writes the node's files and the recovery kit into `target`, and returns what visitors and owners of the sites got from
+ * the release.
+ */
+export async function recordHosting(cluster, node, target) {
+  const customer = await addCustomer(cluster);
   await addCertificates(cluster, ADDRESS);
   await waitFor('the database', () => runSql(node, SCHEMA).then(() => true));
   const { id } = await cluster.findNamed('/sites', 'blog');
   const listBackups = async () => (await cluster.api('POST', `/sites/${id}/backups/examine`)).backups;
 
+  await cluster.runCli('backups', 'enable', DESTINATION);
+  await cluster.runCli('backups', 'kit', join(target, 'recovery-kit.json'));
+  await waitFor('the first backup', async () => (await listBackups()).length > 0);
+
   const first = await addContent(cluster, node, 'First edition', 'tea 🍵');
-  await cluster.runCli('sites', 'backups', 'create', 'blog', '--wait');
+  await waitFor('an extra backup', () => cluster.runCli('backups', 'create', 'blog', '--wait'));
   const requested = { ...first, name: (await listBackups()).find(({ name }) => name.includes('T')).name };
   const second = await addContent(cluster, node, 'Second edition', 'milk');
   await node.runAgent('backup');
   const nightly = { ...second, name: (await listBackups()).find(({ name }) => !name.includes('T')).name };
 
+  await cluster.runManagerOn(node.enter, 'backup', '--scheduled', '--only', 'destination');
+
   const recorded = {
+    customer,
     backups: { requested, nightly },
     certificates: {
       'blog.example': await readFingerprint(node, 'blog.example'),
@@ -58,8 +71,20 @@ export async function recordHosting(cluster, node, archive) {
   };
   await node.stop();
   const cache = `--exclude=${SETTINGS.DIRECTORATE_AGENT_DIR.slice(1)}/backups/cache`;
+  const archive = join(target, 'web-1.tar.gz');
   await node.exec('tar', '--create', '--gzip', '--sparse', `--file=${archive}`, '--directory=/', cache, ...KEPT);
   return recorded;
+}
+
+/** Gives the account a login, and returns its name and a token that the login has created. */
+async function addCustomer(cluster) {
+  const { id } = await cluster.findNamed('/accounts', 'acme');
+  await cluster.api('POST', `/accounts/${id}/logins`, { name: 'acme', password: PASSWORD });
+  const session = await cluster.api('POST', '/sessions', { username: 'acme', password: PASSWORD });
+  const token = { name: 'deploy', spec: { scopes: ['sites:read'], expiresAt: new Date(Date.now() + 86_400_000) } };
+  const { secret } = await cluster.api('POST', '/tokens', token, session.token);
+  await cluster.sql(`UPDATE api_token SET expires_at = '2100-01-01'`);
+  return { login: 'acme', token: secret };
 }
 
 /** Replaces the page, adds a post and delivers a message. Returns the page as visitors get it, and all messages. */

@@ -3,7 +3,7 @@ import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { EtcdLeaseStore, VoterPaths } from '#libs/etcd';
-import { PASSWORD, PORTABLE_AGENT, PORTS, ReleaseCluster } from './cluster.mjs';
+import { MANAGER_ADDRESS, PASSWORD, PORTABLE_AGENT, PORTS, ReleaseCluster } from './cluster.mjs';
 import { addHostingNode, recordHosting } from './hosting.mjs';
 import { waitFor } from './processes.mjs';
 import { recordSms, recordSpool, startProvider } from './sms.mjs';
@@ -43,11 +43,21 @@ export async function recordCluster(tree, work, target) {
   await cluster.runManager('backup', join(target, 'nodes-only.backup'), '--passphrase-file', join(work, 'passphrase'));
 
   const provider = await startProvider();
+  await cluster.runCli(
+    'firewall',
+    'enable',
+    '--member-networks',
+    MANAGER_ADDRESS,
+    '--accept-warnings',
+    '--confirm-within',
+    '600',
+  );
+  await waitFor('the firewall', () => cluster.runCli('firewall', 'confirm'));
   for (const dir of [target, work]) cpSync(DOCUMENTS, join(dir, 'cluster.yaml'));
   await cluster.runCli('apply', '-f', 'cluster.yaml', '--yes');
   writeFileSync(join(target, 'export.yaml'), await cluster.runCli('export'));
   writeJson(join(target, 'etcd.json'), await recordArbiter(cluster, dirs['mail-1']));
-  writeJson(join(target, 'hosting.json'), await recordHosting(cluster, hostingNode, join(target, 'web-1.tar.gz')));
+  writeJson(join(target, 'hosting.json'), await recordHosting(cluster, hostingNode, target));
   const origin = `http://${GATEWAY_ADDRESS}:9180`;
   writeJson(join(target, 'sms.json'), await recordSms(cluster, provider, origin));
   cpSync(join(dirs['sms-1'], 'sms/home/gateway.json'), join(target, 'gateway.json'));

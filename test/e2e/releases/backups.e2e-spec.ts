@@ -12,6 +12,8 @@ import { readHead } from '../../../apps/manager/src/backup/file/backup-head.js';
 import { restore } from '../../../apps/manager/src/backup/restore/restore.js';
 import { init } from '../../../apps/manager/src/init/init.js';
 import { installedSite } from '../../../apps/manager/src/installation/site.js';
+import { fetchManagerBackup } from '../../../apps/manager/src/recover/fetch-backup.js';
+import { readKit } from '../../../apps/manager/src/recover/kit.js';
 import { MIGRATIONS } from '../../../migrations/index.js';
 import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
@@ -63,6 +65,24 @@ describe.each(releasesWith('manager.backup'))('a backup of release %s, restored 
       expect(restored).toEqual(await readFile(release.pathOf(`manager/${file}`)));
     }
   });
+
+  it.runIf(releasesWith('recovery-kit.json').includes(name))(
+    'is found at the destination with the recovery kit',
+    async () => {
+      const { dir } = release.stores;
+      await promisify(execFile)('tar', ['-xzf', release.pathOf('web-1.tar.gz'), '-C', dir, 'srv/backups']);
+      const kit = await readKit(release.pathOf('recovery-kit.json'));
+      const location = { kind: 'folder', path: join(dir, 'srv/backups') } as const;
+      const file = await fetchManagerBackup(
+        { ...kit, location },
+        { day: undefined, managerBackupId: undefined },
+        dir,
+        () => undefined,
+      );
+      await restore(installedSite(), readManagerConfig(environment()), { file, passphrase: null });
+      await expectExportedCluster();
+    },
+  );
 
   it('is upgraded by `serve --with-init`', async () => {
     await restoreBackup('manager.backup', null);

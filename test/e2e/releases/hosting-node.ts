@@ -1,5 +1,6 @@
 import { type ChildProcessWithoutNullStreams, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { existsSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { connect, createServer, type Server } from 'node:net';
 import { join } from 'node:path';
@@ -18,7 +19,6 @@ const ENVIRONMENT = {
   PATH: '/usr/sbin:/usr/bin:/sbin:/bin',
   DIRECTORATE_AGENT_ADDRESSES: NODE_ADDRESS,
   DIRECTORATE_AGENT_PAGE_PORT: '0',
-  DIRECTORATE_AGENT_BACKUP_TO: '/srv/backups',
   DIRECTORATE_LOG_LEVEL: 'warn',
 };
 const NETWORK = `ip link set lo up
@@ -56,7 +56,15 @@ export class HostingNode {
     // This is how an admin confirms that the store's disk is lost, and that the store may start empty.
     await node.run('rm', `${AGENT_DIRECTORY}/store-main.made`);
     node.startProgram('socat', `TCP-LISTEN:${port},bind=127.0.0.1,fork`, `UNIX-CONNECT:${socket}`);
-    node.startProgram(process.execPath, AGENT, 'run');
+    // A release without a recovery kit had no destination for the whole cluster.
+    const hasKit = existsSync(release.pathOf('recovery-kit.json'));
+    node.startProgram(
+      'env',
+      ...(hasKit ? [] : ['DIRECTORATE_AGENT_BACKUP_TO=/srv/backups']),
+      process.execPath,
+      AGENT,
+      'run',
+    );
     return node;
   }
 

@@ -20,6 +20,8 @@ interface Backup {
 
 /** `hosting.json` of a release. */
 interface Recorded {
+  /** The login of the account, and a token that the login has created. Absent before release 0.4. */
+  readonly customer?: { readonly login: string; readonly token: string };
   readonly backups: { readonly requested: Backup; readonly nightly: Backup };
   /** The SHA-256 fingerprint for each domain. */
   readonly certificates: Readonly<Record<string, string>>;
@@ -135,6 +137,40 @@ describe.each(CASES)('the sites of release %s, with today’s manager and agent'
       await directorate('sites', 'backups', 'restore', 'blog', backup.name, '--mail', '--zones', '--wait');
       await expectRestored(backup);
     }
+  });
+
+  describe.runIf(releasesWith('recovery-kit.json').includes(name))('with accounts and a firewall', () => {
+    it('lets the customer log in and use the token, and shows only the account’s site', async () => {
+      const { login = '', token = '' } = recorded.customer ?? {};
+      for (const customer of [await manager.logIn(login, release.facts.password), manager.stranger().with(token)])
+        expect((await customer.get('/sites')).body).toMatchObject({ items: [{ name: 'blog' }] });
+    });
+
+    it('still enforces the plan', async () => {
+      const spec = { domains: ['large.example'], account: 'acme', store: 'main', quotaBytes: 4 * 1024 ** 3 };
+      const refused = await client.post('/sites', { name: 'large', spec: { ...spec, virtualIp: '198.51.100.81' } });
+      expect(refused.status, refused.text).toBeGreaterThanOrEqual(400);
+      expect(refused.text).toContain('small');
+    });
+
+    it('keeps the firewall on, with the admin’s rule', async () => {
+      const listRules = (): Promise<string> => node.run('nft', 'list', 'table', 'inet', 'directorate_firewall');
+      await expect.poll(listRules, PATIENT).toMatch(/198\.51\.100\.7\b.*9100/);
+    });
+
+    it('keeps the redirect and the password of the directory', async () => {
+      await node.run(
+        'sh',
+        '-ec',
+        'mkdir -m 755 "$0"; touch "$0/index.html"; chmod 644 "$0/index.html"',
+        `${HOME}/html/staff`,
+      );
+      const readStatus = (path: string, ...options: string[]): Promise<string> =>
+        visit('blog.example', '--request-target', path, '-o', '/dev/null', '-w', '%{http_code}', ...options);
+      expect(await readStatus('/old')).toBe('308');
+      expect(await readStatus('/staff/')).toBe('401');
+      expect(await readStatus('/staff/', '--user', `staff:${release.facts.password}`)).toBe('200');
+    });
   });
 
   it('runs the cron job, which logs in to the database', async () => {

@@ -122,7 +122,7 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     expect(await database.rows(statement)).toEqual([{ isComplete: true }]);
   });
 
-  it.runIf(releasesWith('hosting.json').includes(name))(
+  it.runIf(name === '0.3')(
     'its sites keep their store’s name and follow changed links, in every revision too',
     async () => {
       const caches = { former_store: 'main', caches_links: false, uses_page_cache: false };

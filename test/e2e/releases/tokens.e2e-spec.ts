@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it } from 'vitest';
 import { bearerHash, newBearer } from '../../../apps/manager/src/platform/secrets/bearer.js';
+import { token as issueToken } from '../../../apps/manager/src/init/token.js';
 import { newId } from '../../../apps/manager/src/platform/common/new-id.js';
 import { TestDatabase } from '../harness/database.js';
 import { TestManager } from '../harness/manager.js';
@@ -66,5 +67,17 @@ describe('after an upgrade', () => {
     expect(await statusesWith(balancing)).toEqual([403, 403, 403]);
     const marked = await database.rows('SELECT name FROM api_token WHERE has_all_scopes ORDER BY name');
     expect(marked).toEqual([{ name: 'automation' }, { name: 'everything' }]);
+  });
+
+  it('the token of `directorate-manager token` creates tokens that survive its replacement', async () => {
+    await openRelease('0.4');
+    manager = await TestManager.start(release.stores);
+    // As in a cluster in which no token has created a token yet.
+    await database.rows('UPDATE app_user SET may_rotate_tokens = false');
+    const spec = { allScopes: true, expiresAt: new Date(Date.now() + 86_400_000).toISOString() };
+    const created = await manager.stranger().with(release.facts.token).post('/tokens', { name: 'monitor', spec });
+    await issueToken(manager.config, 'automation', new Date());
+    expect(await statusesWith(release.facts.token)).toEqual([401, 401, 401]);
+    expect(await statusesWith((created.body as { secret: string }).secret)).toEqual([200, 200, 200]);
   });
 });
