@@ -236,7 +236,7 @@ export const healthCheckSpec = z.discriminatedUnion('kind', [
     systemType: line(12).default(''),
   }),
   /**
-   * Runs a program on the director with the real server's address and port as its last arguments. Exit status 0 passes.
+   * Runs a program on the director with the real server's address and port as its last arguments. Exit status 0 passes. Only admins can set it, and root must allow it on each director.
    */
   z.strictObject({
     kind: z.literal('program'),
@@ -248,7 +248,7 @@ export const healthCheckSpec = z.discriminatedUnion('kind', [
       .refine((argv) => argv[0]?.startsWith('/') === true, 'must begin with the absolute path of the program'),
     /** Never root. */ user: name.default('nobody'),
   }),
-  /** A file on the director must exist and match `expect`, if that is set. A first line `weight N` is ignored. */
+  /** A file on the director must exist and match `expect`, if that is set. A first line `weight N` is ignored. Only admins can set it, and root must allow it on each director. */
   z.strictObject({
     kind: z.literal('file'),
     ...common,

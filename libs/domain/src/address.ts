@@ -53,6 +53,15 @@ export function unusableBecause(address: string): string | null {
   return reasons[ipaddr.parse(address).range()] ?? null;
 }
 
+/** The metadata services of cloud providers that have no link-local address: those of Alibaba, Oracle and Amazon. */
+const METADATA_ADDRESSES = new Set(['100.100.100.200', '192.0.0.192', 'fd00:ec2::254']);
+
+/** Whether the address leads to the host that uses it, or to a provider's metadata about that host. */
+export function isNodeLocalAddress(address: string): boolean {
+  const parsed = ipaddr.process(address);
+  return ['loopback', 'unspecified', 'linkLocal'].includes(parsed.range()) || METADATA_ADDRESSES.has(parsed.toString());
+}
+
 /** Whether the address is private according to RFC 1918, RFC 4193 or RFC 6598. */
 export function isPrivateAddress(address: string): boolean {
   return ['private', 'uniqueLocal', 'carrierGradeNat'].includes(ipaddr.parse(address).range());

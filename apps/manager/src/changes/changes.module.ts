@@ -1,5 +1,6 @@
 import { Module } from '@nestjs/common';
 import { SegmentModule } from '../fleet/segment/segment.module.js';
+import { MachinesModule } from '../fleet/machines/machines.module.js';
 import { AuditModule } from '../records/audit/audit.module.js';
 import { DatabaseModule } from '../platform/database/database.module.js';
 import { IdempotencyModule } from '../platform/idempotency/idempotency.module.js';
@@ -16,6 +17,7 @@ import { ChangeControlRepository } from './control/change-control.repository.js'
 import { HealthBefore } from './control/health-before.js';
 import { ImpactReader } from './impact-reader.js';
 import { ConfigurationKinds } from './kinds/configuration-kinds.js';
+import { ReachRules } from './reach/reach-rules.js';
 import { RunningChanges } from './running-changes.js';
 import { LockoutControl } from './control/lockout-control.js';
 
@@ -25,6 +27,7 @@ import { LockoutControl } from './control/lockout-control.js';
     OperationsModule,
     AuditModule,
     IdempotencyModule,
+    MachinesModule,
     MachineStatesModule,
     ObservationsModule,
     RevisionModelModule,
@@ -41,8 +44,21 @@ import { LockoutControl } from './control/lockout-control.js';
     ChangeControl,
     ChangeControlRepository,
     HealthBefore,
+    ReachRules,
     RunningChanges,
   ],
-  exports: [LockoutControl, ChangesService, ConfigurationKinds, ChangeAnswers, ChangeControl, RunningChanges],
+  exports: [
+    LockoutControl,
+    ChangesService,
+    ConfigurationKinds,
+    ChangeAnswers,
+    ChangeControl,
+    ReachRules,
+    RunningChanges,
+  ],
 })
-export class ChangesModule {}
+export class ChangesModule {
+  constructor(changes: ChangesService, reach: ReachRules) {
+    changes.addRule((tx, { actor }) => reach.enforce(tx, actor));
+  }
+}

@@ -10,6 +10,7 @@ import { composeFailover } from './failover/compose-failover.js';
 import { systemLoad } from './load/load-reader.js';
 import { observedServices } from './observed-services.js';
 import { StatisticsCollector } from './statistics/statistics-collector.js';
+import { listFormerChecks } from './upgrade-checks.js';
 
 /** The counters that are read every second for statistics are fresh enough to reuse. */
 const COUNTS_FRESH_MS = 1100;
@@ -46,6 +47,7 @@ export function loadBalancingFeature(
   return {
     load: () => Promise.all([director.load(), failover.part.load(), failover.routerCheck.load()]),
     start: {
+      beforeApply: () => listFormerChecks(context),
       duringApply: () => director.start(),
       afterApply: () => {
         failover.watch.start();

@@ -1,8 +1,8 @@
-import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
 import { CheckEngine, type CheckEngineOptions, type CheckTask, type ProbeResult, type ProbeTarget } from '#libs/checks';
 import type { HealthCheckSpec, HostMonitor, MachineReport, MachineState, ObservedHostMonitor } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
+import { resolveOutside } from '#libs/notify';
 import type { MachinePart, PartResult } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
 
@@ -67,7 +67,8 @@ export class HostMonitorsPart implements MachinePart {
     const hostName = target.address;
     if (isIP(hostName) !== 0) return this.options.probe(check, target);
     try {
-      const { address } = await lookup(hostName, { order: 'ipv4first' });
+      const found = await resolveOutside(hostName);
+      const address = (found.find(({ family }) => family === 4) ?? found[0])?.address ?? '';
       return await this.options.probe(check, { ...target, address, virtualAddress: address, hostName });
     } catch (error) {
       return { ok: false, reason: `the name cannot be resolved: ${messageOf(error)}`, latencyMs: 0, raw: null };

@@ -1,4 +1,5 @@
 import { Webhook } from 'standardwebhooks';
+import { fetchOutside, isSuccess } from '../shared/fetch-outside.js';
 
 const TIMEOUT_MS = 10_000;
 
@@ -9,11 +10,10 @@ export async function postSigned(url: string, secret: string, id: string, conten
   const at = new Date();
   const payload = JSON.stringify(content);
   const webhook = secret.startsWith('whsec_') ? new Webhook(secret) : new Webhook(secret, { format: 'raw' });
-  const answer = await fetch(url, {
+  const request = new Request(url, {
     method: 'POST',
     body: payload,
     redirect: 'error',
-    signal: AbortSignal.timeout(TIMEOUT_MS),
     headers: {
       'content-type': 'application/json',
       'webhook-id': id,
@@ -21,6 +21,6 @@ export async function postSigned(url: string, secret: string, id: string, conten
       'webhook-signature': webhook.sign(id, at, payload),
     },
   });
-  await answer.body?.cancel();
-  if (!answer.ok) throw new Error(`${new URL(url).host} answers ${answer.status}`);
+  const answer = await fetchOutside(request, AbortSignal.timeout(TIMEOUT_MS));
+  if (!isSuccess(answer)) throw new Error(`${new URL(url).host} answers ${answer.status}`);
 }

@@ -2,6 +2,7 @@ import { unescape } from 'node:querystring';
 import type { SmsAccount, SmsNotice } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { wholeCharacters } from '#libs/sms';
+import { fetchOutside, isSuccess } from '../shared/fetch-outside.js';
 import { oneLine } from '../shared/one-line.js';
 import { providerFailureOf } from '../shared/provider-failure.js';
 import { formatReceipt } from '../smpp/delivery.js';
@@ -44,13 +45,9 @@ export async function callReportUrl(receipt: Receipt, account: SmsAccount, linkN
   if (url === null) return;
   const login = Buffer.from(unescape(`${url.username}:${url.password}`)).toString('base64');
   const headers: Record<string, string> = url.username === '' ? {} : { authorization: `Basic ${login}` };
-  const answer = await fetch(url.origin + url.pathname + url.search, {
-    headers,
-    redirect: 'manual',
-    signal: AbortSignal.timeout(TIMEOUT_MS),
-  });
-  await answer.body?.cancel();
-  if (!answer.ok) throw new Error(`${url.host} answers ${answer.status}`);
+  const request = new Request(url.origin + url.pathname + url.search, { headers, redirect: 'manual' });
+  const answer = await fetchOutside(request, AbortSignal.timeout(TIMEOUT_MS));
+  if (!isSuccess(answer)) throw new Error(`${url.host} answers ${answer.status}`);
 }
 
 /** Returns null if the client has not asked for this event. */

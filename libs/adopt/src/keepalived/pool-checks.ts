@@ -24,7 +24,8 @@ const FIT = 'After adoption, add a check that suits all of its servers.';
 const BY_SHELL =
   "The program is run through /bin/sh. A check appends the real server's address and port, which keepalived did not, so the shell receives them as $1 and $2.";
 const WITHOUT_SHELL = "The check program gets the real server's address and port as its last arguments, as before.";
-const USER = 'The check program runs as the user that is set in the check.';
+const USER =
+  'The check program runs as the user that is set in the check. List it in /etc/directorate/allowed-checks on each director before an admin adopts the service.';
 
 const nameOf = ({ address, port }: ReadServer): string => `${address} port ${port}`;
 const callOf = (wish: DesiredCheck): readonly string[] | null =>

@@ -25,7 +25,7 @@ const CHECKS_MAX = 8;
 const DIFFERENT =
   'The real servers have different requests, so each server now gets all of these checks and needs to pass only one. Add a check that suits all of them.';
 const PROGRAM =
-  "As before, the check program gets the real server's address and port as its last arguments. It runs as the user that is set in the check.";
+  "As before, the check program gets the real server's address and port as its last arguments. It runs as the user that is set in the check. List it in /etc/directorate/allowed-checks on each director before an admin adopts the service.";
 const REDIRECTED =
   'As before, redirects are followed before the response is searched, but every request goes to the same real server. If the page is on another host, adjust the check.';
 const CHECK_TYPES = ['connect', 'negotiate', 'ping', 'off', 'on', 'external', 'external-perl'];

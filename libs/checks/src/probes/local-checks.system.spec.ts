@@ -1,18 +1,51 @@
-import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { chmod, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { probePort } from '../testing/little-servers.js';
+import { createProbeTools, SpawnRunner } from '#libs/host';
+import { probePort as probeWith } from '../testing/little-servers.js';
 
 const isRoot = process.getuid?.() === 0;
 
-describe('a file check', () => {
-  let folder: string;
-  beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), 'directorate-file-check-'));
-    await writeFile(join(folder, 'state'), 'weight 7\nin service\n');
+let folder: string;
+beforeAll(async () => {
+  folder = await mkdtemp(join(tmpdir(), 'directorate-file-check-'));
+  await chmod(folder, 0o755);
+  await writeFile(join(folder, 'state'), 'weight 7\nin service\n');
+  for (const name of ['private', 'unlisted']) await writeFile(join(folder, name), 'MARKER', { mode: 0o600 });
+  const list = [
+    ...['state', 'missing', 'private'].map((name) => `file nobody ${folder}/${name}`),
+    'program nobody /bin/sh -c ...',
+    'program dtest-nobody /bin/sh -c ...',
+    'program nobody /no/such/program',
+  ];
+  await writeFile(join(folder, 'list'), list.join('\n'), { mode: 0o600 });
+});
+afterAll(() => rm(folder, { recursive: true }));
+
+const probePort = (port: number, check: object, target: Parameters<typeof probeWith>[2] = {}) =>
+  probeWith(port, check, target, createProbeTools(new SpawnRunner(), join(folder, 'list')));
+
+describe.runIf(isRoot)('a file check', () => {
+  it('refuses a file that root has not listed, and names the line to add', async () => {
+    const result = await probePort(0, { kind: 'file', file: join(folder, 'unlisted') });
+    expect(JSON.stringify(result)).not.toContain('MARKER');
+    expect(result.ok).toBe(false);
+    expect(result.reason).toContain(`add to ${folder}/list: file nobody ${folder}/unlisted`);
   });
-  afterAll(() => rm(folder, { recursive: true }));
+
+  it("does not read a listed file with root's rights, but sees that it exists", async () => {
+    const check = { kind: 'file', file: join(folder, 'private') };
+    const result = await probePort(0, { ...check, expect: '^M' });
+    expect(result.ok).toBe(false);
+    expect(result.reason).toContain(`the user nobody cannot read ${folder}/private`);
+    expect(await probePort(0, check)).toMatchObject({ ok: true });
+  });
+
+  it('never quotes the file', async () => {
+    const result = await probePort(0, { kind: 'file', file: join(folder, 'state'), expect: '^in' });
+    expect(JSON.stringify(result)).not.toContain('service');
+  });
 
   it.each([
     [{}, true, /state exists$/],
@@ -37,6 +70,15 @@ describe.runIf(isRoot)('a program check', () => {
     argv: ['/bin/sh', '-c', script, 'probe'],
     ...changes,
   });
+
+  it.each([{ user: 'daemon' }, { argv: ['/usr/bin/id'] }, { argv: ['/bin/sh'] }])(
+    'refuses what root has not listed: %j',
+    async (changes) => {
+      const result = await probePort(1, check('true', changes));
+      expect(result.ok).toBe(false);
+      expect(result.reason).toContain('this director does not allow the check');
+    },
+  );
 
   it('passes the address and port to the program, and succeeds on exit status 0', async () => {
     const result = await probePort(8080, check('echo "$@"'));

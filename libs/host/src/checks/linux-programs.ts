@@ -1,36 +1,25 @@
 import type { ProgramPort } from '#libs/checks';
-import { DomainError } from '#libs/errors';
 import type { CommandRunner } from '../command/command-runner.js';
-import { findUser } from '../processes/find-user.js';
-import { wrapCommand, type ProcessUser } from '../processes/run-as.js';
+import type { AllowedChecks } from './allowed-checks.js';
+import { wrapForCheck } from './check-user.js';
 
 const ANY_EXIT_STATUS = Array.from({ length: 256 }, (_, status) => status);
 
-/** Runs the programs of checks as an unprivileged user without supplementary groups and without new privileges. */
+/** Runs the programs of checks that root has allowed on this node. */
 export class LinuxPrograms implements ProgramPort {
-  private readonly users = new Map<string, ProcessUser>();
-
-  constructor(private readonly commands: CommandRunner) {}
+  constructor(
+    private readonly commands: CommandRunner,
+    private readonly allowed: AllowedChecks,
+  ) {}
 
   async run(program: Parameters<ProgramPort['run']>[0]): ReturnType<ProgramPort['run']> {
-    const [path = '', ...args] = program.argv;
-    const user = await this.userOf(program.user);
-    const isUs = user.uid === process.getuid?.();
-    const line = wrapCommand({ program: path, args }, { ...(isUs ? {} : { user }), deathSignal: 'KILL' });
+    await this.allowed.assertProgram(program.user, program.argv);
+    const [path, ...args] = [...program.argv, ...program.server];
     return this.commands.run({
-      ...line,
+      ...(await wrapForCheck({ program: path, args }, program.user)),
       timeoutMs: program.timeoutMs,
       maxOutputBytes: program.maxOutputBytes,
       expectedExitCodes: ANY_EXIT_STATUS,
     });
-  }
-
-  private async userOf(name: string): Promise<ProcessUser> {
-    const known = this.users.get(name);
-    if (known !== undefined) return known;
-    const user = await findUser(name);
-    if (user.uid === 0) throw new DomainError('command-failed', 'A check never runs a program as root.');
-    this.users.set(name, user);
-    return user;
   }
 }

@@ -164,6 +164,7 @@ describe('the load of a node and its confirmation of a holder, over TLS', () => 
     const offers = new JoinOfferStore(state, (days) => createSelfSigned({ commonName: 'node', now: new Date(), days }));
     const unused = (): never => expect.unreachable('only the load is asked for');
     server = new JoinServer({
+      listRemovedNodeIds: () => [],
       confirmTerms: (_, terms) => terms.map(({ epoch }) => epoch === 7),
       watchdogStatus: () => ({ heardAgoMs: null, hasTold: false }),
       probe: unused,

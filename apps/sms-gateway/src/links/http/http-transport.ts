@@ -2,6 +2,7 @@ import type { SmsTransport } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { isGsm7 } from '#libs/smpp';
 import { chooseEscaping, fillTemplate, guessContentType, guessSenderKind, type Values } from '#libs/sms';
+import { fetchOutside } from '../../shared/fetch-outside.js';
 import type { OutgoingMessage, SendOutcome, Transport } from '../transport.js';
 import { isFlash } from '../user-data.js';
 import { normalizeHttpId } from './receipts.js';
@@ -10,7 +11,6 @@ import { readAnswer } from './read-answer.js';
 type Provider = Extract<SmsTransport, { kind: 'http' }>;
 
 const TIMEOUT_MS = 30_000;
-const ANSWER_MAX = 100_000;
 /** These errors occur before any of the request is sent, so the message can safely be retried. */
 const UNSENT = new Set([
   'ECONNREFUSED',
@@ -66,8 +66,8 @@ export class HttpTransport implements Transport {
     }
     try {
       const signal = AbortSignal.any([this.stopping.signal, AbortSignal.timeout(TIMEOUT_MS)]);
-      const answer = await fetch(request, { signal });
-      const outcome = readAnswer(this.provider, answer.status, (await answer.text()).slice(0, ANSWER_MAX));
+      const answer = await fetchOutside(request, signal, true);
+      const outcome = readAnswer(this.provider, answer.status, answer.text);
       // If the provider returns no id, its receipts can only refer to the gateway's message id.
       const usesOurId = outcome.kind === 'sent' && outcome.providerId === null && this.provider.receipts;
       return usesOurId ? { kind: 'sent', providerId: normalizeHttpId(message.id) } : outcome;

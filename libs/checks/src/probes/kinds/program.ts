@@ -18,7 +18,8 @@ export async function probeProgram(check: HealthCheckOf<'program'>, run: ProbeRu
   run.atTimeout(() => `${program} did not end in ${run.timeoutMs} ms`);
   run.transcript.add('*', `run ${program} as ${check.user} for ${run.where}`);
   const { exitCode, stdout, stderr } = await run.tools.programs.run({
-    argv: [...check.argv, run.target.address, String(run.target.port)],
+    argv: check.argv,
+    server: [run.target.address, String(run.target.port)],
     user: check.user,
     timeoutMs: run.remainingMs,
     maxOutputBytes: MAX_OUTPUT_BYTES,

@@ -42,6 +42,8 @@ export interface MachinePort {
 export interface ProgramPort {
   run(program: {
     readonly argv: readonly string[];
+    /** The last arguments, which the director's list of allowed checks does not name. */
+    readonly server: readonly [address: string, port: string];
     readonly user: string;
     readonly timeoutMs: number;
     readonly maxOutputBytes: number;
@@ -50,6 +52,6 @@ export interface ProgramPort {
 
 /** Reads a file on the director. */
 export interface CheckFilePort {
-  /** Returns at most the first `maxBytes`, or null if the file does not exist. */
+  /** Returns at most the first `maxBytes`, or null if the file does not exist. With 0, the file is not opened. */
   read(path: string, maxBytes: number): Promise<string | null>;
 }

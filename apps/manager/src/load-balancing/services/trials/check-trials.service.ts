@@ -1,4 +1,6 @@
 import { Injectable } from '@nestjs/common';
+import { ReachRules } from '../../../changes/reach/reach-rules.js';
+import { listServerEndpoints } from '../../../changes/reach/reaches.js';
 import { AuditService } from '../../../records/audit/audit.service.js';
 import { type Actor, recordedActor } from '../../../platform/actor/actor.js';
 import { CommandOutbox } from '../../../fleet/commands/command-outbox.js';
@@ -17,6 +19,7 @@ export class CheckTrials {
   constructor(
     private readonly drafts: TrialDrafts,
     private readonly directors: TrialDirectors,
+    private readonly reach: ReachRules,
     private readonly operations: OperationsService,
     private readonly outbox: CommandOutbox,
     private readonly audit: AuditService,
@@ -28,6 +31,8 @@ export class CheckTrials {
   begin(actor: Actor, input: TryChecks): Promise<string> {
     return this.transactor.run(async (tx) => {
       const { trial, directorIds } = await this.drafts.build(tx, input);
+      const endpoints = trial.servers.flatMap((server) => listServerEndpoints(server, trial.checks, [0]));
+      await this.reach.assertMayConnect(tx, actor, endpoints);
       const { id, name } = await this.directors.choose(tx, directorIds, input.directorId);
       const subject = { type: 'node', id, name };
       const count = `${trial.servers.length} ${trial.servers.length === 1 ? 'server' : 'servers'}`;

@@ -12,9 +12,13 @@ export interface SmsLinkSpec extends Omit<SmsLink, 'id' | 'name'> {
 }
 
 const [smpp, http, modem, loopback] = smsTransport.options;
+const devicePath = modem.shape.devices.element.shape.path.refine(
+  (path) => !path.split('/').includes('..'),
+  'must be a device in /dev, without ..',
+);
 const devices = <Pin extends z.ZodType<string | null | undefined>>(pin: Pin) =>
   z
-    .array(z.strictObject({ path: modem.shape.devices.element.shape.path, pin }))
+    .array(z.strictObject({ path: devicePath, pin }))
     .min(1)
     .max(64);
 
