@@ -48,6 +48,12 @@ beforeEach(async () => {
 afterEach(() => node.remove());
 
 describe('the backup of a cPanel account', { timeout: 120_000 }, () => {
+  it('lists a database whose dump has failed as empty, which is an obstacle', async () => {
+    const names = ['acme_lost', 'acme_wp9', 'horde'];
+    await writeFiles(backup, Object.fromEntries(names.map((name) => [`mysql/${name}.create`, 'CREATE DATABASE x;'])));
+    expect((await unpack()).databases.filter(({ bytes }) => bytes === 0)).toEqual([{ name: 'acme_lost', bytes: 0 }]);
+  });
+
   it('is described with each domain, its application and what that needs', async () => {
     const survey = await unpack();
     expect(survey).toMatchObject({ user: 'acme', email: 'owner@acme.example', homes: ['/home2/acme'], notes: [] });

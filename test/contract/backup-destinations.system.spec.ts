@@ -1,13 +1,17 @@
 import { randomBytes } from 'node:crypto';
-import { mkdir, mkdtemp, readdir, rename, rm } from 'node:fs/promises';
+import { appendFile, mkdir, mkdtemp, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
-import type { BackupLocation, DestinationTest } from '#libs/contracts';
+import type { BackupCredentials, BackupLocation, DestinationTest, RecoveryKit } from '#libs/contracts';
+import { ResticProgram } from '#libs/host';
 import { freePort } from '#libs/testing';
 import { createEd25519Key } from '#libs/uploads';
+import { deriveNextCredentials } from '../../apps/manager/src/fleet/backups/next-credentials.js';
+import { renewKit } from '../../apps/manager/src/recover/renew-kit.js';
 import { systemClock } from '../../apps/node-agent/src/shared/clock.js';
+import { changeCredentials } from '../../apps/node-agent/src/sites/backups/destination/change-credentials.js';
 import { testDestination } from '../../apps/node-agent/src/sites/backups/destination/test-destination.js';
 import { Restic } from '../../apps/node-agent/src/sites/backups/restic.js';
 import { BackupRig, run } from '../../apps/node-agent/src/testing/backup-rig.js';
@@ -52,6 +56,45 @@ async function expectPackSetAside(to: BackupLocation): Promise<void> {
   const [first = '', ...others] = await listPacks();
   await restic.setAside('aside', 'packs', first);
   expect([first.length, await listPacks()]).toEqual([64, others]);
+}
+
+/** Backs up, and leaves a repository of a deleted store and the admin's own files at the destination. */
+async function prepareRotation(location: BackupLocation) {
+  const section = await enable(location);
+  await rig.backUp();
+  await new Restic({ to: section.location, password }, rig.state.path, systemClock).createRepository('deleted');
+  await mkdir(join(rig.disk, 'photos'));
+  await writeFile(join(rig.disk, 'notes.txt'), '');
+  const old = { location: section.location, password };
+  const kit = { ...old, managerPassword: 'the password of the manager' } as RecoveryKit;
+  const next = deriveNextCredentials(kit);
+  const change = (step: 'add' | 'remove') =>
+    changeCredentials({ step, old, next, repositories: ['main'] }, { stateDir: rig.state.path, clock: systemClock });
+  return { section, kit, old, next, change };
+}
+
+async function listOpened({ location, password: tried }: BackupCredentials): Promise<string[]> {
+  const program = new ResticProgram({ to: location, password: tried }, rig.state.path);
+  const opened: string[] = [];
+  for (const name of ['_cluster', 'main', 'deleted'])
+    await program.pipe(name, ['cat', 'config', '--no-lock'], {}).then(() => opened.push(name), String);
+  return opened;
+}
+
+async function expectRotation(location: BackupLocation): Promise<void> {
+  const { section, kit, old, next, change } = await prepareRotation(location);
+  const all = ['_cluster', 'main', 'deleted'];
+  for (const step of ['add', 'add'] as const) await change(step);
+  expect([await listOpened(old), await listOpened(next)]).toEqual([all, all]);
+  for (const step of ['remove', 'remove'] as const) await change(step);
+  expect([await listOpened(old), await listOpened({ ...next, password }), await listOpened(next)]).toEqual([
+    [],
+    [],
+    all,
+  ]);
+  expect(await renewKit(kit, rig.state.path)).toMatchObject(next);
+  await rig.useClusterDestination({ ...section, ...next });
+  await expectRestore();
 }
 
 async function withSmallDisk(options: string, use: () => Promise<void>): Promise<void> {
@@ -111,6 +154,45 @@ describe('a directory', SLOW, () => {
     expect(await rig.backUp()).toContain(path);
   });
 
+  it('gets a new password, which a former recovery kit still finds', () => expectRotation(folder()));
+
+  it('gets the present password when it returns after changes that it has missed', async () => {
+    const { section, kit, old, next } = await prepareRotation(folder());
+    const present = deriveNextCredentials({ ...kit, ...next });
+    const formerPasswords = [password, next.password];
+    expect(await renewKit({ ...kit, ...present, formerPasswords }, rig.state.path)).toMatchObject({
+      password,
+      formerPasswords: [next.password, present.password],
+    });
+
+    const { markerId } = await test(folder(), { password: present.password, formerPasswords, repositories: ['main'] });
+    expect([markerId, await listOpened(old)]).toEqual([section.markerId, []]);
+    expect(await listOpened(present)).toEqual(['_cluster', 'main', 'deleted']);
+    await rig.useClusterDestination({ ...section, ...present });
+    await expectRestore();
+  });
+
+  it('is recovered with the new password if the cluster was lost during the change', async () => {
+    const { kit, old, next, change } = await prepareRotation(folder());
+    await change('add');
+    expect(await renewKit(kit, rig.state.path)).toMatchObject({ ...next, formerPasswords: [password], replaced: old });
+  });
+
+  it('reports that neither password opens it', async () => {
+    await enable(folder());
+    const [old, next] = [
+      { location: folder(), password: 'one' },
+      { location: folder(), password: 'two' },
+    ];
+    const node = { stateDir: rig.state.path, clock: systemClock };
+    await expect(changeCredentials({ step: 'add', old, next, repositories: [] }, node)).rejects.toThrow('Neither');
+  });
+
+  it('keeps its password while its disk is not mounted', async () => {
+    const { change } = await prepareRotation(folder());
+    await withSmallDisk('size=1m', () => expect(change('add')).rejects.toThrow(/repository/));
+  });
+
   it('is only read in a rehearsal', async () => {
     const section = await enable(folder());
     await rig.backUp();
@@ -153,6 +235,38 @@ describe('an SFTP host', SLOW, () => {
   });
 
   it('lets a corrupt pack be set aside', async () => expectPackSetAside(await startHost()));
+
+  it('gets a new SSH key with the restrictions of the old one, and keeps the other keys', async () => {
+    const { publicKey, privateKey } = await createEd25519Key();
+    const others = `# caf\xe9\n${(await createEd25519Key()).publicKey} laptop\n`;
+    const keys = join(rig.base, '.ssh/authorized_keys');
+    await mkdir(dirname(keys));
+    await writeFile(keys, `restrict ${publicKey} directorate-backups\n${others}`, 'latin1');
+    const location = await startHost(`ForceCommand internal-sftp -d ${rig.base}`, `AuthorizedKeysFile ${keys}`);
+    await expectRotation({ ...location, privateKey });
+    const [first = '', ...rest] = (await readFile(keys, 'latin1')).split('\n');
+    expect([first.replace(/AAAA\S+/, 'KEY'), rest.join('\n')]).toEqual([
+      'restrict ssh-ed25519 KEY directorate-backups',
+      others,
+    ]);
+    expect(first).not.toContain(publicKey);
+  });
+
+  it('names the keys to add and to delete if it cannot edit them', async () => {
+    const { old, next, change } = await prepareRotation(await startHost(`ForceCommand internal-sftp -d ${rig.base}`));
+    const refusal = String(await change('add').catch(String));
+    const [line = ''] = /ssh-ed25519 \S+/.exec(refusal) ?? [];
+    expect([refusal, await listOpened(old)]).toEqual([
+      expect.stringContaining('Add this line'),
+      expect.arrayContaining(['main']),
+    ]);
+    await appendFile(join(rig.base, 'authorized'), `\n${line}\n`);
+    await change('add');
+    await expect(change('remove')).rejects.toThrow('The former SSH key still works');
+    await writeFile(join(rig.base, 'authorized'), `${line}\n`);
+    await change('remove');
+    expect(await listOpened(next)).toHaveLength(3);
+  });
 
   it('is named when it fills up during a backup', () =>
     withSmallDisk('size=4m', async () => {
@@ -201,6 +315,8 @@ describe('an S3 server', SLOW, () => {
   });
 
   it('lets a corrupt pack be set aside', () => expectPackSetAside(bucket()));
+
+  it('gets a new password', () => expectRotation(bucket({ url: `${server.url}/bucket/rotated` })));
 
   it('is refused if it has no TLS', async () => {
     await expect(test(bucket({ url: `${server.url.replace('http', 'https')}/bucket` }))).rejects.toThrow(

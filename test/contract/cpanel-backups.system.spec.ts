@@ -23,6 +23,8 @@ beforeAll(async () => {
   imports = join(node.directory, 'imports');
   await writeCpanelSettings(join(imports, 'cpmove-moved'), {
     'mysql/moved_wp.sql': `CREATE TABLE posts (title text) ENGINE=MyISAM; INSERT INTO posts VALUES ('hello');`,
+    'mysql/moved_wp.create': 'CREATE DATABASE moved_wp;',
+    'mysql/moved_lost.create': 'CREATE DATABASE moved_lost;',
     'homedir/mysql/other_customer.sql': 'SELECT 1;',
     'homedir/public_html/blog/index.php': 'the blog',
   });
@@ -47,17 +49,15 @@ describe.each(['cpmove-moved', 'cpmove-moved.tar.gz'])('the cPanel backup %s', {
   it('has a database that the former password opens, although the command overtakes the document', async () => {
     const account = cpanelAccount.parse(await examine(ACCOUNT.domain));
     expect(account).toMatchObject({
-      databases: [database.name],
+      databases: ['moved_lost', database.name],
+      dumpBytes: { moved_lost: 0, [database.name]: 82 },
       cronJobs: [{ command: 'php /srv/www/blog/html/wp-cron.php' }],
       zones: [{ domain: ACCOUNT.domain, text: expect.stringContaining('198.51.100.7') as string }],
       notes: [],
     });
     await node.apply(server);
     await Promise.all([
-      node.agent.cpanel.importDatabases(
-        { source, serviceId: server.id, databases: account.databases },
-        () => undefined,
-      ),
+      node.agent.cpanel.importDatabases({ source, serviceId: server.id, databases: [database.name] }, () => undefined),
       sleep(300).then(() =>
         node.apply({
           ...server,

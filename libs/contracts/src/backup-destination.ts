@@ -49,19 +49,35 @@ export const backupDestinationSection = z.object({
   isReadOnly: z.boolean(),
 });
 
+const repositoryNames = z.array(z.string().regex(/^[A-Za-z0-9][\w.-]{0,62}$/));
+
 export const destinationTest = z.strictObject({
   location: backupLocation,
   password: secret,
+  /** If only one of these opens the destination, the test replaces it with `password`. Since release 0.5. */
+  formerPasswords: z.array(secret).optional(),
   /** The marker repository that must be there. If null, any is accepted, and a missing one is created. */
   markerId: repositoryId.nullable(),
   /** The repositories that this node would write to. */
-  repositories: z.array(z.string().regex(/^[A-Za-z0-9][\w.-]{0,62}$/)).max(128),
+  repositories: repositoryNames.max(128),
 });
 export const destinationTestResult = z.object({
   markerId: repositoryId,
   /** The key of the SFTP host, if the location had none. */
   knownHosts: z.string().max(16_384).optional(),
   warnings: z.array(line(1000)).max(10),
+});
+
+const credentials = z.strictObject({ location: backupLocation, password: secret });
+
+/** Both credentials are for the same place. They differ in the password and, with SFTP, in the SSH key. */
+export const credentialChange = z.strictObject({
+  /** `add` makes the new credentials work as well. `remove` then makes the old ones stop working. */
+  step: z.enum(['add', 'remove']),
+  old: credentials,
+  next: credentials,
+  /** The repositories that are in use. Other directories at the destination are skipped if they cannot be opened. */
+  repositories: repositoryNames.max(1024),
 });
 
 type WithoutKey<Location> = Location extends unknown ? Omit<Location, 'privateKey'> : never;
@@ -83,11 +99,15 @@ export const recoveryKit = z.object({
   location: backupLocation,
   /** Encrypts the repositories of stores and database services. */
   password: secret,
+  /** One of these opens a disk or a place that was not in use when `password` replaced it. */
+  formerPasswords: z.array(secret).optional(),
   /** Encrypts the manager's repository. That repository has the cluster's keys, so no node gets this password. */
   managerPassword: secret,
 });
 
 export type BackupLocation = z.infer<typeof backupLocation>;
+export type BackupCredentials = z.infer<typeof credentials>;
+export type CredentialChange = z.infer<typeof credentialChange>;
 export type RecoveryKit = z.infer<typeof recoveryKit>;
 export type BackupDestinationSection = z.infer<typeof backupDestinationSection>;
 export type DestinationTest = z.infer<typeof destinationTest>;

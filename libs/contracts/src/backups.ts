@@ -88,6 +88,8 @@ const backupNames = z.array(backupName).max(BACKUPS_LISTED + LONG_TERM_BACKUPS_L
 export const backupList = z.object({
   files: backupNames,
   databases: z.record(id, backupNames),
+  /** The backups at which each database was empty. They have no dump of it. */
+  emptyDatabases: z.record(id, backupNames).optional(),
   /** When each of these backups was made. */
   times: z.record(backupName, instant).optional(),
 });

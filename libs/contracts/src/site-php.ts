@@ -95,6 +95,8 @@ export const observedPhp = z.object({
   hits: z.array(limitHit).max(MAX_LIMIT_HITS),
   /** Why sites cannot send mail through the relay. Absent if nothing is known to be wrong. */
   mailProblem: line(300).optional(),
+  /** How many outgoing messages wait on the node, including those of suspended sites. Absent if none do. Since 0.5. */
+  waitingMails: z.int().min(0).optional(),
 });
 
 export type LimitHit = z.infer<typeof limitHit>;

@@ -6,9 +6,11 @@ import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { backUp } from '../../../apps/manager/src/backup/back-up.js';
 import { writeFrames } from '../../../apps/manager/src/backup/file/backup-frames.js';
+import { readHead } from '../../../apps/manager/src/backup/file/backup-head.js';
 import { putAside } from '../../../apps/manager/src/backup/restore/former-database.js';
 import { restoreReport } from '../../../apps/manager/src/backup/report.js';
 import { forgetFormer, restore, undoRestore } from '../../../apps/manager/src/backup/restore/restore.js';
+import { runScheduled } from '../../../apps/manager/src/backup/run-scheduled.js';
 import { backUpAsScheduled } from '../../../apps/manager/src/backup/scheduled.js';
 import { init } from '../../../apps/manager/src/init/init.js';
 import type { Site } from '../../../apps/manager/src/installation/site.js';
@@ -115,6 +117,29 @@ it('raises an alarm when no more backups are made', async () => {
   expect(await messages()).toEqual([expect.stringContaining('has ever been copied')]);
   Reflect.set(watch, 'config', present);
   expect(await messages()).toEqual([]);
+});
+
+it('encrypts copies with a generated passphrase, and asks the admin to keep it', async () => {
+  const watch = cluster.manager.app.get(BackupWatch, { strict: false });
+  const present = config();
+  const copies = join(cluster.stores.dir, 'copies');
+  const copying = { ...present, backupCopyTo: { kind: 'folder', path: copies } } as const;
+  const passphraseFile = join(present.stateDir, 'backup-passphrase');
+  const listAlarms = async (settings: object): Promise<string> => {
+    Reflect.set(watch, 'config', settings);
+    await watch.work();
+    return (await cluster.admin.get('/alarms')).text;
+  };
+  await mkdir(copies);
+  await runScheduled(site, copying, { only: 'local', printLine: () => undefined });
+  const passphrase = await readFile(passphraseFile, 'utf8');
+  await runScheduled(site, copying, { only: 'local', printLine: () => undefined });
+  expect([passphrase.length, await readFile(passphraseFile, 'utf8')]).toEqual([33, passphrase]);
+  const [name = ''] = await readdir(copies);
+  expect(readHead(await readFile(join(copies, name)), name)?.head.encryption).toBeTruthy();
+  expect(await listAlarms(copying)).toContain(passphraseFile);
+  expect(await listAlarms({ ...copying, backupPassphraseFile: passphraseFile })).not.toContain('backup-passphrase');
+  Reflect.set(watch, 'config', present);
 });
 
 describe('a restore', () => {

@@ -200,4 +200,17 @@ describe("the manager's backup at the cluster's destination", { timeout: 300_000
     const optOuts = await restored.rows('SELECT number FROM sms.opt_out').finally(() => restored.close());
     expect(optOuts).toEqual([{ number: '447700900001' }]);
   });
+
+  it('does not bring back credentials that were replaced after it', async () => {
+    const file = join(stores.dir, 'before-change.backup');
+    await repository.fetch((await repository.list())[0]?.id ?? '', file);
+    await manager.stop();
+    await database.rows(
+      `UPDATE backup_destination SET former_passwords = ARRAY[password], password = 'next', revision = revision + 1`,
+    );
+    const before = await database.rows('SELECT * FROM backup_destination');
+    await restoreOn(stores, manager, file);
+    expect(await database.rows('SELECT * FROM backup_destination')).toEqual(before);
+    manager = await TestManager.start(stores);
+  });
 });

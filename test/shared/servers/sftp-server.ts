@@ -22,7 +22,9 @@ export async function startSftpServer(
   ];
   const logFile = join(directory, 'sshd.log');
   const port = await freePort();
+  // The first value of a setting counts.
   const lines = [
+    ...settings,
     `Port ${port}`,
     'ListenAddress 127.0.0.1',
     `HostKey ${hostKey}`,
@@ -33,7 +35,6 @@ export async function startSftpServer(
     'Subsystem sftp internal-sftp',
     'PasswordAuthentication no',
     'PermitRootLogin prohibit-password',
-    ...settings,
   ];
   await mkdir('/run/sshd', { recursive: true });
   await writeFile(hostKey, (await createEd25519Key()).privateKey, { mode: 0o600 });

@@ -7,12 +7,12 @@ import { CLUSTER_DIRECTORY, until, type WholeCluster } from './cluster.js';
 
 const HOME = join(CLUSTER_DIRECTORY, 'backup-server');
 export const BACKUP_DIRECTORY = join(HOME, 'backups');
-export const BACKUP_PLACE = `sftp://root@${SWITCH_ADDRESS}${BACKUP_DIRECTORY}`;
+const BACKUP_PLACE = `sftp://root@${SWITCH_ADDRESS}${BACKUP_DIRECTORY}`;
 
 let started: Promise<unknown> | undefined;
 
 /** Lets this key log in. The first call starts the server. */
-export async function admitToBackupServer(publicKey: string): Promise<void> {
+async function admitToBackupServer(publicKey: string): Promise<void> {
   await mkdir(BACKUP_DIRECTORY, { recursive: true });
   await (started ??= startSftpServer(HOME, '', [`ListenAddress ${SWITCH_ADDRESS}:22`, 'ForceCommand internal-sftp']));
   await appendFile(join(HOME, 'authorized'), `${publicKey.trim()}\n`);

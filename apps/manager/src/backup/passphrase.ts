@@ -1,5 +1,20 @@
+import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import type { ManagerConfig } from '#libs/config';
 import { DomainError, messageOf } from '#libs/errors';
+import { asOwnerOf, ownerOf, writeWhole } from '#libs/installation';
+import { generatedPassphraseOf } from '../fleet/backups/backup-directory.js';
+
+/** A backup has all keys of the cluster, so one that leaves the host gets a passphrase even if none is set. */
+export async function choosePassphraseFile(config: ManagerConfig): Promise<string | undefined> {
+  if (config.backupPassphraseFile !== undefined || config.backupCopyTo === undefined)
+    return config.backupPassphraseFile;
+  const file = generatedPassphraseOf(config.stateDir);
+  const generate = (): Promise<void> => writeWhole(file, `${randomBytes(24).toString('base64url')}\n`, { mode: 0o600 });
+  if (!existsSync(file)) await asOwnerOf(await ownerOf(config.stateDir), generate);
+  return file;
+}
 
 /** Returns the first line of the file. Returns null if no file is given, which means no encryption. */
 export async function readPassphrase(file: string | undefined): Promise<string | null> {

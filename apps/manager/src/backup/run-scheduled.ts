@@ -1,7 +1,7 @@
 import type { ManagerConfig } from '#libs/config';
 import type { Site } from '../installation/site.js';
 import { copyBackup } from './copies/copy-backup.js';
-import { readPassphrase } from './passphrase.js';
+import { choosePassphraseFile, readPassphrase } from './passphrase.js';
 import { backupReport } from './report.js';
 import { readBackupSettings } from './repository/backup-settings.js';
 import { type SaveOptions, saveToDestination } from './repository/save-to-destination.js';
@@ -31,7 +31,7 @@ export async function runScheduled(site: Site, config: ManagerConfig, run: Sched
     return;
   }
   if (only === undefined || only === 'local') {
-    const passphrase = await readPassphrase(run.passphraseFile ?? config.backupPassphraseFile);
+    const passphrase = await readPassphrase(run.passphraseFile ?? (await choosePassphraseFile(config)));
     const written = await backUpAsScheduled(site, config, passphrase);
     printLine(backupReport(written, passphrase !== null));
     const place = await copyBackup(site, config, written.file, run.isNewPlace === true);

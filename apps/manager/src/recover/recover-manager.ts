@@ -29,6 +29,7 @@ import { type LostCluster, readLostCluster } from './plan/lost-cluster.js';
 import { decideAddresses } from './plan/new-addresses.js';
 import { planOwnAddresses } from './plan/own-addresses.js';
 import { refuseSurvivors } from './plan/survivors.js';
+import { renewKit } from './renew-kit.js';
 
 export interface Recovery {
   readonly site: Site;
@@ -44,7 +45,7 @@ export interface Recovery {
  * after a dry run. The host is empty again after a dry run and after a failure.
  */
 export async function recoverManager(recovery: Recovery): Promise<AdaptedRecord | null> {
-  const { site, kit, options, print } = recovery;
+  const { site, options, print } = recovery;
   await unloadBackup(site);
   await assertManagerUnused(site);
   const { key, memberOf = null } = await createJoinOffer(site);
@@ -56,7 +57,8 @@ export async function recoverManager(recovery: Recovery): Promise<AdaptedRecord 
   await mkdir(site.settingsDir, { recursive: true });
   await mkdir(directory, { recursive: true, mode: 0o700 });
   try {
-    return await loadAndAdapt(recovery, await fetchManagerBackup(kit, options, directory, print), nodeId);
+    const kit = await renewKit(recovery.kit, directory);
+    return await loadAndAdapt({ ...recovery, kit }, await fetchManagerBackup(kit, options, directory, print), nodeId);
   } finally {
     await rm(directory, { recursive: true, force: true });
     await unloadBackup(site);

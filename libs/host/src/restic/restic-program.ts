@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
-import { mkdir, rename } from 'node:fs/promises';
+import { mkdir, readdir, rename } from 'node:fs/promises';
 import { Readable } from 'node:stream';
+import { text } from 'node:stream/consumers';
 import type { BackupPlace } from '#libs/config';
 import type { BackupLocation } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
@@ -8,7 +9,7 @@ import { writeWhole } from '../files/whole-file.js';
 import { type PipedProgram, pipeProgram } from '../processes/pipe-program.js';
 import { wrapCommand } from '../processes/run-as.js';
 import { stopFutileRetries } from './futile-retries.js';
-import { renameObject } from './s3-objects.js';
+import { listPrefixes, renameObject } from './s3-objects.js';
 
 /**
  * Matches the stack trace that restic prints after some errors. The trace is removed, because it would push the error
@@ -79,8 +80,31 @@ export class ResticProgram {
     const [source, target] = [`${repository}/${from}`, `${repository}/${name}`];
     if (to.kind === 's3') return renameObject(to, source, target, signal);
     if (to.kind === 'folder') return rename(`${to.path}/${source}`, `${to.path}/${target}`);
-    const input = Readable.from([`rename "${to.path}/${source}" "${to.path}/${target}"\n`]);
-    await pipeProgram({ program: 'sftp', args: ['-b', '-', '-D', await this.renderSshCommand(to)], input, signal });
+    await this.runSftp([`rename "${to.path}/${source}" "${to.path}/${target}"`], signal);
+  }
+
+  /** Lists the names at the destination. Not all of them need be repositories. */
+  async listEntries(signal: AbortSignal): Promise<string[]> {
+    const { to } = this.access;
+    if (to.kind === 's3') return listPrefixes(to, signal);
+    if (to.kind === 'folder') return readdir(to.path);
+    return (await this.runSftp([`cd "${to.path}"`, 'ls -1'], signal)).split('\n').filter(Boolean);
+  }
+
+  /** Runs commands of sftp(1) at an SFTP destination until one fails, and returns their output. */
+  async runSftp(commands: readonly string[], signal: AbortSignal): Promise<string> {
+    const { to } = this.access;
+    if (to.kind !== 'sftp') throw new Error(`${this.place} is not an SFTP destination`);
+    let printed = '';
+    await pipeProgram({
+      program: 'sftp',
+      args: ['-b', '-', '-D', await this.renderSshCommand(to)],
+      // The @ keeps sftp from repeating each command in its output.
+      input: Readable.from(commands.map((command) => `@${command}\n`)),
+      output: async (from) => void (printed = await text(from)),
+      signal,
+    });
+    return printed;
   }
 
   private restrict(args: readonly string[]): readonly string[] {
@@ -126,9 +150,9 @@ export class ResticProgram {
   }
 
   /** The file is named after its content, so that a test of a new destination does not disturb a running backup. */
-  private async writeSshFile(text: string): Promise<string> {
-    const file = `${this.directory}/ssh-${createHash('sha256').update(text).digest('hex').slice(0, 16)}`;
-    await writeWhole(file, text, { mode: 0o600 });
+  private async writeSshFile(content: string): Promise<string> {
+    const file = `${this.directory}/ssh-${createHash('sha256').update(content).digest('hex').slice(0, 16)}`;
+    await writeWhole(file, content, { mode: 0o600 });
     return file;
   }
 }

@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import {
+  type CredentialChange,
+  credentialChange,
   type DestinationTest,
   destinationTest,
   type DocumentSections,
@@ -13,6 +15,7 @@ import {
   recoveryKit,
 } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
+import { deriveNextCredentials } from '../../../../apps/manager/src/fleet/backups/next-credentials.js';
 import { problemOf } from '../../harness/api-client.js';
 import { TestCluster } from '../../harness/cluster.js';
 import { HandMachine } from '../../harness/hand-machine.js';
@@ -26,7 +29,9 @@ const HOST_KEY = 'nas.example ssh-ed25519 AAAA\n';
 
 /** What a real node does with these commands is checked in `test/contract/backup-destinations.system.spec.ts`. */
 interface PlayedNode {
+  readonly id: string;
   sections: DocumentSections;
+  readonly changes: CredentialChange[];
   readonly tests: DestinationTest[];
   readonly report: Partial<MachineReport>;
   fault: string | null;
@@ -55,11 +60,12 @@ async function playNode(name: string, role: MachineRole, sections = [...KNOWN_SE
   const facts = { agentVersion: '0.4.0', sections };
   await cluster.manager.query(`UPDATE machine SET facts = '${JSON.stringify(facts)}' WHERE id = '${machine.id}'`);
   const redis = await machine.connect();
-  const node: PlayedNode = { sections: {}, tests: [], report: { ...facts }, fault: null };
+  const node: PlayedNode = { id: machine.id, sections: {}, changes: [], tests: [], report: { ...facts }, fault: null };
   await machine.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') node.sections = (payload as { state: MachineState }).state.sections ?? {};
     if (type === 'backup.test') node.tests.push(destinationTest.parse(payload));
-    if (type === 'backup.test' && node.fault !== null)
+    if (type === 'backup.change-credentials') node.changes.push(credentialChange.parse(payload));
+    if (type.startsWith('backup.') && node.fault !== null)
       await machine.answer(redis, commandId, { outcome: 'failed', error: { code: 'conflict', message: node.fault } });
     else
       await machine.answer(redis, commandId, { result: { markerId: MARKER_ID, knownHosts: HOST_KEY, warnings: [] } });
@@ -195,6 +201,92 @@ describe('the backup destination', () => {
     second.report.ownBackupPlace = '/mnt/own';
     await expect.poll(() => cli('backups status')).toContain('does not cover storage-2, which backs up to /mnt/own');
     expect(await cli('backups test')).toContain('works from storage-1.');
+  });
+
+  describe('after a node is removed', () => {
+    const PATIENT = { timeout: 150_000, interval: 500 };
+    const listAlarms = async (): Promise<string> => (await cluster.admin.get('/alarms')).text;
+    const readHolders = async (): Promise<string> =>
+      JSON.stringify(await cluster.manager.query('SELECT holder_ids FROM backup_destination'));
+
+    async function remove({ id }: { readonly id: string }): Promise<void> {
+      expect((await cluster.admin.delete(`/nodes/${id}?force=true`, { 'if-match': '*' })).status).toBe(202);
+      await expect.poll(async () => (await cluster.admin.get(`/nodes/${id}`)).status, PATIENT).toBe(404);
+    }
+
+    async function removeHolder(name: string): Promise<void> {
+      const machine = await HandMachine.join(cluster.manager, cluster.stores, name, ['storage']);
+      await expect.poll(readHolders, PATIENT).toContain(machine.id);
+      await remove(machine);
+    }
+
+    it('replaces what that node knew, but only once the new credentials work', { timeout: 400_000 }, async () => {
+      Object.assign(first.report, { agentVersion: '0.5.0' });
+      await cli('backups enable backup@nas.example:/srv/backups --wait');
+      const kit = await saveKit();
+      const [old, next] = [{ location: kit.location, password: kit.password }, deriveNextCredentials(kit)];
+      const oldKey = await cli('backups ssh-key');
+      expect(await readHolders()).not.toContain(web.id);
+
+      first.fault = 'Add this line to the authorized_keys.';
+      await removeHolder('former-1');
+      await expect.poll(listAlarms, PATIENT).toContain(first.fault);
+      expect(first.sections.backupDestination).toMatchObject(old);
+      first.fault = null;
+      await expect.poll(() => first.changes.at(-1), PATIENT).toMatchObject({ step: 'remove', old, next });
+      expect(first.changes[0]).toEqual({ step: 'add', old, next, repositories: ['main'] });
+      expect(first.sections.backupDestination).toMatchObject(next);
+      await expect.poll(listAlarms, PATIENT).not.toContain('backup-credentials');
+      expect((await view()).kitDownloadedAt).toBeNull();
+      const formerPasswords = [old.password];
+      expect(await saveKit()).toMatchObject({ ...next, managerPassword: kit.managerPassword, formerPasswords });
+      await cli('backups test');
+      expect(first.tests.at(-1)).toMatchObject({ password: next.password, formerPasswords });
+      expect(second.tests.at(-1)).not.toHaveProperty('formerPasswords');
+      expect(await cli('backups ssh-key')).not.toBe(oldKey);
+      const stored = JSON.stringify(await cluster.manager.query('SELECT payload FROM command'));
+      for (const secret of [old.password, next.password, 'OPENSSH PRIVATE']) expect(stored).not.toContain(secret);
+    });
+
+    it('replaces the new credentials too if a removed node was asked to add them', { timeout: 400_000 }, async () => {
+      Object.assign(first.report, { agentVersion: '0.4.0' });
+      const asked = await playNode('former-asked', 'storage');
+      Object.assign(asked, { fault: 'The repository is locked.' });
+      Object.assign(asked.report, { agentVersion: '0.5.0' });
+      const kit = await saveKit();
+      const known = deriveNextCredentials(kit);
+      await removeHolder('former-3');
+      await expect.poll(() => asked.changes[0]?.next, PATIENT).toEqual(known);
+      await remove(asked);
+      Object.assign(first.report, { agentVersion: '0.5.0' });
+
+      const next = deriveNextCredentials({ ...kit, ...known });
+      await expect.poll(() => first.changes.at(-1), PATIENT).toMatchObject({ step: 'remove', old: known, next });
+      await expect.poll(listAlarms, PATIENT).not.toContain('backup-credentials');
+    });
+
+    it('replaces them although the node was not yet recorded as knowing them', { timeout: 400_000 }, async () => {
+      const next = deriveNextCredentials(await saveKit());
+      const brief = await playNode('former-brief', 'app-server');
+      await cli('nodes update former-brief --roles storage');
+      await expect.poll(() => brief.sections.backupDestination, PATIENT).toBeDefined();
+      await cli('nodes update former-brief --roles app-server');
+      await cluster.manager.query(`UPDATE backup_destination SET holder_ids = array_remove(holder_ids, '${brief.id}')`);
+      await remove(brief);
+      await expect.poll(() => first.changes.at(-1), PATIENT).toMatchObject({ step: 'remove', next });
+    });
+
+    it('asks the admin to replace an S3 key', { timeout: 400_000 }, async () => {
+      const enableWith = (id: string) =>
+        cli(
+          `backups enable s3:s3.example/bucket --access-key-id ${id} --secret-access-key-file ${directory}/secret --wait`,
+        );
+      await enableWith('KNOWN');
+      await removeHolder('former-2');
+      await expect.poll(listAlarms, PATIENT).toContain('It knows the S3 key KNOWN');
+      await enableWith('NEW');
+      await expect.poll(listAlarms, PATIENT).not.toContain('backup-credentials');
+    });
   });
 
   it('has an agent that knows no months keep all their days', async () => {

@@ -1,9 +1,21 @@
 import { once } from 'node:events';
+import { rm, stat } from 'node:fs/promises';
+import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Schemas } from '#libs/api-client';
-import { backupBrowsing, type BackupStatus, KNOWN_SECTIONS, type MachineState, siteParts } from '#libs/contracts';
+import {
+  backupBrowsing,
+  type BackupStatus,
+  KNOWN_SECTIONS,
+  type MachineReport,
+  type MachineState,
+  restoreStep,
+  siteParts,
+} from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { DatabaseWatch } from '../../../../apps/manager/src/databases/status/database-watch.js';
+import { requestFileOf } from '../../../../apps/manager/src/fleet/backups/destination-record.js';
+import { MANAGER_CONFIG, type ManagerConfig } from '../../../../apps/manager/src/platform/config/manager-config.js';
 import { AbandonedTransfers } from '../../../../apps/manager/src/sites/backups/abandoned-transfers.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
 import { TestCluster } from '../../harness/cluster.js';
@@ -21,9 +33,9 @@ interface PlayedNode {
   backup: BackupStatus | undefined;
   agentVersion: string;
   isSilent?: boolean;
-  /** Why the node's restores fail. */
-  failure: string | null;
-  /** The commands that make or restore a backup. They are answered when `working` has resolved. */
+  /** Returns further fields of its report. */
+  report?: (revision: number) => Partial<MachineReport>;
+  /** The commands that make a backup, or that read one for a restore. The former wait until `working` has resolved. */
   readonly orders: unknown[];
 }
 
@@ -38,10 +50,17 @@ let working = Promise.resolve();
 let usedBytes = 0;
 let backedUpAt = '2020-01-01T00:00:00.000Z';
 let olderBackup = { name: '2026-12-19', at: '2019-12-31T00:00:00.000Z' };
+/** Why steps of restores fail, by their names. */
+let failures: Record<string, string> = {};
+let wasLoaded = false;
+/** The steps that the nodes have got, each with the state in which the app servers had the site. */
+const steps: string[] = [];
+const savedBackups: Record<string, string> = {};
 const endings: (() => unknown)[] = [];
 
 const cli = (line: string, expected = 0): Promise<string> => runCli(manager, stores, line, expected);
 const list = async () => (await admin.post(`${path}/examine`, {})).body as Schemas['SiteBackupsView'];
+const readRuns = async () => ((await admin.get(`${path}/runs`)).body as Schemas['BackupRunsView']).runs;
 
 async function readAlarm(): Promise<string> {
   await manager.app.get(DatabaseWatch, { strict: false }).work();
@@ -51,8 +70,8 @@ async function readAlarm(): Promise<string> {
 
 function listBackups(payload: unknown): object {
   const { store, databaseIds } = siteParts.parse(payload);
-  const databases = Object.fromEntries(databaseIds.map((id) => [id, ['2026-12-20']]));
-  const times = { '2026-12-20': backedUpAt, [olderBackup.name]: olderBackup.at };
+  const databases = Object.fromEntries(databaseIds.map((id) => [id, ['2026-12-20', ...Object.keys(savedBackups)]]));
+  const times = { '2026-12-20': backedUpAt, [olderBackup.name]: olderBackup.at, ...savedBackups };
   return { files: store === null ? [] : Object.keys(times), databases, times };
 }
 
@@ -62,16 +81,28 @@ function browseBackup(payload: unknown): object {
   return { entries: [{ name, type: 'file', sizeBytes: 2048, modifiedAt: null }], total: 2 };
 }
 
-function answerTo(type: string, payload: unknown, { failure }: PlayedNode): object {
-  if (type === 'backup.restore' && failure !== null)
-    return { outcome: 'failed', error: { code: 'conflict', message: failure } };
+const readServed = (name = 'shop') => database.document?.sections?.sites?.served.find(({ user }) => user === name);
+
+function answerStep(payload: unknown): object {
+  const { step, site, backup } = restoreStep.parse(payload);
+  const { state, isClosed, documentRoot = '' } = readServed(site) ?? {};
+  steps.push(`${step} ${isClosed ? 'closed' : state} /${documentRoot}`);
+  const message = failures[step];
+  if (message !== undefined) return { outcome: 'failed', error: { code: 'conflict', message } };
+  if (step === 'save') savedBackups[backup] = backup;
+  return { result: { wasLoaded } };
+}
+
+function answerTo(type: string, payload: unknown): object {
+  if (type === 'backup.restore-step') return answerStep(payload);
+  if (type === 'backup.test') return { result: { markerId: 'ab'.repeat(32), knownHosts: '', warnings: [] } };
   if (type === 'backup.browse') return { result: browseBackup(payload) };
   return { result: type === 'backup.list' ? listBackups(payload) : { answers: [] } };
 }
 
 async function playNode(name: string, role: MachineRole, address: string): Promise<PlayedNode> {
   const machine = await HandMachine.join(manager, stores, name, [role]);
-  const facts = { agentVersion: '0.3.0', sections: [...KNOWN_SECTIONS], hasEtcd: true };
+  const facts = { agentVersion: '0.5.0', sections: [...KNOWN_SECTIONS], hasEtcd: true };
   await manager.query(
     `UPDATE machine SET facts = '${JSON.stringify(facts)}', addresses = '[{"address": "${address}", "prefixLength": 24}]' WHERE id = '${machine.id}'`,
   );
@@ -80,7 +111,6 @@ async function playNode(name: string, role: MachineRole, address: string): Promi
     document: null,
     backup: DONE,
     agentVersion: facts.agentVersion,
-    failure: null,
     orders: [],
   };
   const report = () => {
@@ -108,6 +138,7 @@ async function playNode(name: string, role: MachineRole, address: string): Promi
         folders: folders.map(({ name }) => ({ name, usedBytes, usedFiles: 1 })),
       })),
       databaseServers: servers.map(({ id }) => ({ ...server, id })),
+      ...node.report?.(node.document?.revision ?? 0),
     };
     return machine
       .report(redis, machine.machineReport({ ...facts, ...observed, agentVersion: node.agentVersion }))
@@ -116,10 +147,13 @@ async function playNode(name: string, role: MachineRole, address: string): Promi
   const answered = new Set<string>();
   await machine.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') node.document = (payload as { state: MachineState }).state;
-    if ((type === 'backup.create' || type === 'backup.restore') && !answered.has(commandId)) node.orders.push(payload);
+    if (answered.has(commandId) && type === 'backup.restore-step') return;
+    const { step = '' } = payload as { step?: string };
+    const isOrder = type === 'backup.create' || type === 'backup.restore' || ['stage', 'load'].includes(step);
+    if (isOrder && !answered.has(commandId)) node.orders.push(payload);
     answered.add(commandId);
     if (type === 'backup.create') await working;
-    await machine.answer(redis, commandId, answerTo(type, payload, node));
+    await machine.answer(redis, commandId, answerTo(type, payload));
   });
   const timer = setInterval(() => node.isSilent || void report(), 500);
   endings.push(
@@ -168,20 +202,28 @@ describe('the backups of a site', () => {
   });
 
   it.each([
-    [{ backup: '2026-12-19' }, 'does not have the database shop_wp'],
+    [{ backup: '2026-12-19', databases: ['shop_wp'] }, 'does not have the database shop_wp'],
     [{ backup: '2026-12-18' }, 'There is no backup 2026-12-18'],
     [{ backup: '20.12.2026' }, 'such as 2026-12-20'],
     [{ backup: '2026-12-20', databases: ['blog_wp'] }, 'is not a database of this site'],
     [{ backup: '2026-12-20', files: false, databases: [] }, 'Choose the files or at least one database'],
   ])('are not restored for %j', async (body, reason) => {
     expect((await admin.post(`${path}/restore`, body)).text).toContain(reason);
-    expect(await manager.query(`SELECT id FROM command WHERE type = 'backup.restore'`)).toEqual([]);
+    expect(await manager.query(`SELECT id FROM operation WHERE kind = 'backup.restore'`)).toEqual([]);
   });
 
-  it('are restored on both nodes, or only in part if the user says so', async () => {
+  it('are not restored by default if the dump of a database has failed', async () => {
+    const former = olderBackup;
+    onTestFinished(() => void (olderBackup = former));
+    olderBackup = { name: '2026-12-21', at: '2020-01-02T00:00:00.000Z' };
+    expect(await cli('backups restore shop 2026-12-21', 5)).toContain('does not have the database shop_wp');
+  });
+
+  it('are restored on both nodes, without a database that was added later', async () => {
     expect(await cli('backups restore shop 2026-12-20 --dry-run')).toMatch(/db-1 +Restore the database shop_wp/);
     await cli('backups restore shop 2026-12-20 --wait');
-    await cli('backups restore shop 2026-12-19 --no-databases --wait');
+    expect(await cli('backups restore shop 2026-12-19 --dry-run')).toContain('Skip the database shop_wp');
+    await cli('backups restore shop 2026-12-19 --wait');
     const files = { site: 'shop', store: 'main', databaseIds: [] };
     expect(storage.orders.splice(0)).toMatchObject([
       { ...files, backup: '2026-12-20' },
@@ -219,6 +261,11 @@ describe('the backups of a site', () => {
     );
     await restore('--wait');
     expect(await readSpecs()).toEqual(changed);
+    onTestFinished(() => void (failures = {}));
+    failures = { switch: 'The store is full.' };
+    await cli('backups restore shop 2026-12-20 --no-databases --mail --zones --wait', 6);
+    expect(await readSpecs()).toEqual(changed);
+    failures = {};
     await restore('--mail --zones --wait');
     expect(await readSpecs()).toEqual(restored);
     await cli('dns remove shop shop.example');
@@ -226,19 +273,26 @@ describe('the backups of a site', () => {
     expect(await readSpecs()).toEqual(restored);
     await restore('--no-files --mail --discard-damaged --wait');
     expect(storage.orders.splice(0)).toMatchObject([
-      { restores: 'pages', discardsDamaged: false },
-      { restores: 'pages-and-mail' },
+      { step: 'stage', discardsDamaged: false },
+      { step: 'stage' },
+      { step: 'stage' },
+      { restores: 'mail' },
       { restores: 'mail', discardsDamaged: true },
     ]);
   });
 
-  it('are restored in single files only by agents that can do that', async () => {
+  it('are restored by older agents only as far as they can do that', async () => {
+    const setVersion = async (version: string, status: number) => {
+      for (const node of [storage, database]) node.agentVersion = version;
+      const request = { backup: '2026-12-20', ...(version !== '0.5.0' && { paths: ['html'] }) };
+      await expect.poll(async () => (await admin.post(`${path}/restore?dryRun=true`, request)).status).toBe(status);
+    };
+    onTestFinished(() => setVersion('0.5.0', 200));
+    await setVersion('0.3.0', 409);
     for (const line of ['files shop 2026-12-20', 'restore shop 2026-12-20 --only-path html/a'])
       expect(await cli(`backups ${line}`, 5)).toContain('older than release 0.4');
-    for (const node of [storage, database]) node.agentVersion = '0.4.0';
-    await expect
-      .poll(async () => (await admin.post(`${path}/files/examine`, { backup: '2026-12-20' })).status)
-      .toBe(200);
+    await setVersion('0.4.0', 200);
+    expect(await cli('backups restore shop 2026-12-20', 5)).toMatch(/storage-1.* is older than release 0.5/);
     expect(await cli('backups files shop 2026-12-20 /html/')).toMatch(/page-0.php +file +2K[^]*page-1.php/);
     await cli('backups restore shop 2026-12-20 --only-path /srv/www/shop/html/a --only-path html/b/ --wait');
     expect(storage.orders.splice(0)).toMatchObject([{ restores: 'pages', paths: ['html/a', 'html/b'] }]);
@@ -270,24 +324,165 @@ describe('the backups of a site', () => {
     for (const { orders } of [storage, database]) orders.length = 0;
   });
 
-  it('replace nothing on one node if the other cannot fetch its part', async () => {
-    const restore = 'backups restore shop 2026-12-20 --wait';
-    for (const node of [database, storage]) {
-      node.failure = 'A pack is missing.';
-      expect(await cli(restore, 6)).toContain('not retried automatically');
-      node.failure = null;
-      expect(database.orders.splice(0)).toMatchObject([{ isTrial: true }]);
-      expect(storage.orders.splice(0)).toHaveLength(node === storage ? 1 : 0);
-    }
-    await cli(restore);
-    expect([database.orders.splice(0).length, storage.orders.splice(0).length]).toEqual([2, 1]);
-    expect((await admin.get(`${path}/runs`)).body).toMatchObject({
-      runs: [{ state: 'succeeded' }, { state: 'failed', messages: ['storage-1: A pack is missing.'] }, {}],
+  it('change files, databases and settings together or not at all, and can be undone', async () => {
+    const restore = 'backups restore shop 2026-12-20';
+    const readSettings = () => {
+      const { state, documentRoot, cronJobs = [], protectedDirectories = [] } = readServed()!;
+      return [
+        state,
+        documentRoot,
+        cronJobs.map(({ command }) => command),
+        protectedDirectories.map(({ path }) => path).sort(),
+      ];
+    };
+    const protect = (name: string) =>
+      admin.post('/protected-directories', {
+        site: 'shop',
+        name,
+        spec: { path: `/${name}`, user: 'ada', password: 'a long password' },
+      });
+    onTestFinished(() => {
+      [failures, wasLoaded] = [{}, false];
+      for (const { orders } of [storage, database]) orders.length = 0;
     });
+    await cli('sites update shop --document-root public');
+    await cli('sites cron-jobs add shop clean --schedule @daily --command ./clean');
+    await protect('old');
+    backedUpAt = new Date().toISOString();
+    await cli('sites cron-jobs remove shop clean');
+    await cli('sites protected-directories remove shop old');
+    await protect('new');
+    await cli('sites cron-jobs add shop infect --schedule @daily --command ./infect');
+    await cli('sites update shop --document-root . --wait');
+    const current = readSettings();
+    expect(await cli(`${restore} --dry-run`)).toMatch(
+      /document root: html\/public instead of html\/[^]*Remove the cron job infect[^]*Restore the cron job clean/,
+    );
+    expect(await cli(`${restore} --no-settings --dry-run`)).not.toContain('cron job');
+
+    const begun = ['stage active /', 'save closed /', 'save closed /', 'switch closed /', 'load closed /'];
+    const { processesEndedAt } = readServed()!;
+    [failures, steps.length] = [{ load: 'The disk is full.' }, 0];
+    expect(await cli(`${restore} --wait`, 6)).toMatch(
+      /Nothing was restored: .* as they were before\. db-1: The disk is full/,
+    );
+    expect(steps.splice(0)).toEqual([...begun, 'settle closed /', 'undo closed /']);
+    expect(readSettings()).toEqual(current);
+    expect(readServed()?.processesEndedAt).not.toBe(processesEndedAt);
+
+    // The node was lost just after it had accepted the new contents.
+    wasLoaded = true;
+    const [, savedAs] = /is in the backup (\S+),/.exec(await cli(`${restore} --wait`)) ?? [];
+    const savedAgain = ['save active /public', 'save active /public'];
+    expect(steps.splice(0)).toEqual([...begun, 'settle closed /', 'finish closed /', ...savedAgain]);
+    expect(readSettings()).toEqual(['active', 'public', ['./clean'], ['/new', '/old']]);
+
+    failures = {};
+    await cli('backups undo shop --wait');
+    expect(storage.orders.at(-1)).toMatchObject({ backup: savedAs, removesMissing: true });
+    expect(readSettings()).toEqual(current);
+
+    failures = { save: 'The destination is full.' };
+    expect(await cli(`${restore} --no-settings --wait`)).toMatch(
+      /replaced data could not be backed up[^]*restored files could not be backed up/,
+    );
+    expect(database.orders.at(-1)).toMatchObject({ keepsCopies: true });
+    expect(await cli('backups undo shop', 5)).toContain('no restore that can be undone');
+  });
+
+  it('bring back a database that was purged since, with its user', async () => {
+    const post = async (route: string, body: object) =>
+      ((await admin.post(route, body)).body as { object: { id: string } }).object.id;
+    const listIds = () => database.document?.sections?.databaseServers?.[0]?.databases.map(({ id }) => id) ?? [];
+    await cli('databases add shop shop_old --wait');
+    const userId = await post('/database-users', {
+      site: 'shop',
+      name: 'shop_old',
+      spec: { password: 'a long password', databases: ['shop_old'] },
+    });
+    const keptId = await post('/database-users', {
+      site: 'shop',
+      name: 'shop_both',
+      spec: { password: 'a long password', databases: ['shop_wp', 'shop_old'] },
+    });
+    const listUsers = () => database.document?.sections?.databaseServers?.[0]?.users;
+    const [, sourceId = ''] = listIds();
+    backedUpAt = new Date().toISOString();
+    await admin.delete(`/database-users/${userId}`);
+    await admin.patch(`/database-users/${keptId}`, { spec: { databases: ['shop_wp'] } });
+    await cli('databases remove shop shop_old --wait');
+    await manager.query(`UPDATE database_claim SET purged_at = now() WHERE id = '${sourceId}'`);
+    expect(await cli('backups restore shop 2026-12-20 --dry-run')).toMatch(
+      /Restore the removed database shop_old[^]*user shop_old/,
+    );
+    const readObjects = () =>
+      manager.query(`SELECT name, spec FROM site_object WHERE kind LIKE 'database%' ORDER BY id`);
+    const [before, users] = [await readObjects(), listUsers()];
+    onTestFinished(() => void (failures = {}));
+    for (const step of ['stage', 'load']) {
+      failures = { [step]: 'The backup is damaged.' };
+      await cli('backups restore shop 2026-12-20 --wait', 6);
+      expect(await readObjects()).toEqual(before);
+      await expect.poll(listUsers).toEqual(users);
+    }
+    [failures, database.orders.length] = [{}, 0];
+    await cli('backups restore shop 2026-12-20 --wait');
+    expect(database.orders.splice(0)).toMatchObject([
+      { databaseIds: listIds(), sourceIds: { [listIds()[1]!]: sourceId } },
+    ]);
+    expect(listUsers()).toContainEqual(expect.objectContaining({ name: 'shop_old', databases: ['shop_old'] }));
+    storage.orders.length = 0;
+  });
+
+  it('are held up only by a failure to stop the site, and then quote the node', async () => {
+    onTestFinished(() => {
+      delete database.report;
+      for (const { orders } of [storage, database]) orders.length = 0;
+    });
+    const id = readServed()!.id;
+    const conflict = { subject: 'trusted proxies', message: 'port 81 is in use', part: 'sites' };
+    const failing = { appliedRevision: 0, failures: [conflict] };
+    const restore = async (): Promise<string> => {
+      // The nodes' three minutes pass at once.
+      const hurry = `UPDATE site_restore SET progress = progress || '{"begunAt": "2020-01-01T00:00:00Z"}'
+        WHERE is_open AND progress -> 'steps' ->> 0 = 'hold' AND progress ? 'awaited'`;
+      await cli('backups restore shop 2026-12-20');
+      await expect.poll(() => readServed()?.state).toBe('paused');
+      await setTimeout(3000);
+      await manager.query(hurry);
+      await expect.poll(async () => (await readRuns())[0]?.state, { timeout: 60_000 }).not.toBe('running');
+      return (await readRuns())[0]!.messages.join(' ');
+    };
+    database.report = (revision) => ({ ...failing, siteStates: { revision, exceptions: [] } });
+    await cli('backups restore shop 2026-12-20');
+    await expect.poll(async () => (await readRuns())[0]?.messages.join()).toMatch(/now those of (?![^]*not served)/);
+
+    const exceptions = [{ id, message: 'its process 9 has not exited' }];
+    database.report = (revision) => ({
+      ...failing,
+      siteStates: { revision, exceptions: readServed()?.state === 'paused' ? exceptions : [] },
+    });
+    expect(await restore()).toMatch(/could not be stopped on db-1: its process 9 has not exited\.$/);
+    // An agent of release 0.4 does not say whether a failure keeps it from stopping a site.
+    database.report = () => (readServed()?.state === 'paused' ? failing : {});
+    expect(await restore()).toMatch(/could not be stopped on db-1: port 81 is in use\.$/);
+  });
+
+  it('refuse other work on the site during a restore, and go on when its node is back', async () => {
+    onTestFinished(() => {
+      for (const { orders } of [storage, database]) orders.length = 0;
+    });
+    failures = { load: 'The power failed.', settle: 'The server is starting.' };
+    await cli('backups restore shop 2026-12-20');
+    await expect.poll(() => steps.at(-1)).toMatch(/^settle closed/);
+    for (const line of ['backups restore shop 2026-12-20', 'databases dump shop shop_wp']) await cli(line, 5);
+    failures = {};
+    await expect.poll(async () => (await readRuns())[0]?.messages.join()).toContain('Nothing was restored');
+    expect(readServed()?.state).toBe('active');
   });
 
   it.each([
-    ['backups restore shop 2026-12-20 --no-databases', 'backup.restore', 'restore'],
+    ['backups restore shop 2026-12-20 --no-databases --no-files --mail', 'backup.restore', 'restore'],
     ['backups create shop --no-files', 'backup.create', 'backup'],
     ['databases dump shop shop_wp', 'database.dump', 'dump'],
   ])('end "%s" when its node is lost and another has taken over', async (line, type, work) => {
@@ -324,7 +519,6 @@ describe('the backups of a site', () => {
     await manager.app.get(AbandonedTransfers, { strict: false }).work();
     database.isSilent = false;
     finish.abort();
-    const readRuns = async () => ((await admin.get(`${path}/runs`)).body as Schemas['BackupRunsView']).runs;
     await expect.poll(async () => (await readRuns())[0]?.state).toBe('succeeded');
     await expect.poll(list).toMatchObject({ warnings: [] });
     database.orders.length = 0;
@@ -373,6 +567,9 @@ describe('the backups of a site', () => {
     });
     const customer = await manager.firstLogIn('owner', 'good for one login', 'a password of their own');
     const restore = { backup: '2026-12-20' };
+    await cli('sites update blog --php-memory 4096M --document-root web --wait');
+    backedUpAt = new Date().toISOString();
+    await cli('sites update blog --php-memory 128M --document-root . --wait');
     const finish = async (route: string, body: object) => {
       const answer = await customer.post(route, body);
       expect(answer.status, answer.text).toBe(202);
@@ -386,10 +583,13 @@ describe('the backups of a site', () => {
       ['/files/examine', restore],
       ['', {}],
       ['/restore', restore],
+      ['/undo', {}],
     ] as const)
       expect((await customer.post(path + route, body)).status).toBe(403);
     expect((await customer.post(own, { databases: ['shop_wp'] })).text).toContain('is not a database of this site');
-    expect((await customer.post(`${own}/examine`, {})).body).toMatchObject({ backups: [{ databases: [] }, {}] });
+    expect((await customer.post(`${own}/examine`, {})).body).toMatchObject({
+      backups: expect.arrayContaining([{ name: '2026-12-20', hasFiles: true, databases: [] }]) as unknown,
+    });
 
     const allPages = { ...restore, paths: ['tmp', '/srv/www/blog/html/'] };
     for (let count = 0; count < 2; count++) await finish(`${own}/restore`, allPages);
@@ -398,12 +598,14 @@ describe('the backups of a site', () => {
     expect(storage.orders.at(-1)).toMatchObject({ paths: oneFile.paths, hidesDestination: true });
     expect(problemOf(await customer.post(`${own}/restore`, oneFile)).detail).toContain('20 restores of single paths');
     await finish(`${own}/restore`, restore);
+    expect(readServed('blog')).toMatchObject({ documentRoot: 'web', phpSettings: { memoryLimitMegabytes: 128 } });
+    await finish(`${own}/undo`, {});
     expect(problemOf(await customer.post(`${own}/restore`, allPages)).detail).toContain('3 restores of a site');
     usedBytes = 2 ** 31;
     await expect
       .poll(async () => (await customer.get(`/sites/${id}`)).body as object)
       .toMatchObject({ status: { usedBytes } });
-    expect(problemOf(await customer.post(`${own}/restore`, restore)).detail).toContain('over its quota');
+    expect(problemOf(await customer.post(`${own}/restore`, oneFile)).detail).toContain('over its quota');
 
     for (let count = 0; count < 3; count++) await finish(own, {});
     expect(problemOf(await customer.post(own, {})).detail).toContain('3 extra backups of a site in 24 hours');
@@ -412,6 +614,17 @@ describe('the backups of a site', () => {
       runs: [{ title: 'Back up the site blog' }, {}, {}],
     });
     expect((await customer.get(`${path}/runs`)).status).toBe(403);
+  });
+
+  it('back up the manager after a restore has changed settings, so that a recovery has them', async () => {
+    const request = requestFileOf(manager.app.get<ManagerConfig>(MANAGER_CONFIG, { strict: false }).stateDir);
+    await cli('backups enable sftp://backup@nas.example/srv/sites --wait');
+    await expect.poll(() => stat(request)).toBeDefined();
+    await rm(request);
+    backedUpAt = new Date().toISOString();
+    await cli('sites cron-jobs add shop again --schedule @daily --command ./infect');
+    await cli('backups restore shop 2026-12-20 --wait');
+    await expect(stat(request)).resolves.toBeDefined();
   });
 
   it('follow one schedule for the cluster', async () => {

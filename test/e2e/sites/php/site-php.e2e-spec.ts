@@ -229,6 +229,14 @@ describe('the mail relay', () => {
     return client.patch(`/mail-relays/${items[0]?.id ?? ''}`, { spec });
   };
 
+  it('can be bypassed on port 25 only if an operator allows that', async () => {
+    expect(problemOf(await patch({ allowsDirectSmtp: true }, customer)).detail).toContain('Only an operator');
+    await directorate('sites', 'update', siteId, '--direct-smtp');
+    await expect.poll(() => served()?.allowsDirectSmtp).toBe(true);
+    await directorate('sites', 'update', siteId, '--no-direct-smtp');
+    await expect.poll(() => served()?.allowsDirectSmtp).toBeUndefined();
+  });
+
   it('needs no password, and there is only one', async () => {
     await directorate('sites', 'mail-relays', 'add', 'provider', '--host', 'smtp.example.net');
     await expect
@@ -272,9 +280,29 @@ describe('the mail relay', () => {
     };
     await report({ php: { ...PHP, mailProblem: 'authentication failed' } });
     await expect.poll(readAlarms).toEqual(['Sites cannot send mail on node-1: authentication failed']);
+    await report({ php: { ...PHP, mailProblem: 'timed out', waitingMails: 3 } });
+    await expect.poll(readAlarms).toEqual(['Sites cannot send mail on node-1 (waiting messages: 3): timed out']);
     await directorate('sites', 'mail-relays', 'remove', 'provider');
     expect(await readAlarms()).toEqual([]);
     await expect.poll(relay).toBeUndefined();
+  });
+});
+
+describe('an app server with waiting mail', () => {
+  it('needs a confirmation before it is removed or loses its role', async () => {
+    const path = `/nodes/${node.id}?dryRun=true`;
+    const changeRoles = (roles: string[], query = '') => admin.patch(path + query, { spec: { roles } });
+    const loss = 'mail that waits on node-1 is never delivered (messages: 3)';
+    await report({ php: { ...PHP, waitingMails: 3 } });
+    await expect.poll(async () => (await changeRoles(['standby'])).text).toContain(loss);
+    expect(problemOf(await admin.delete(path))).toMatchObject({
+      code: 'confirmation-required',
+      detail: expect.stringContaining(loss) as string,
+    });
+    expect((await changeRoles(['standby'], '&confirm=node-1')).status).toBe(200);
+    expect((await changeRoles(['app-server', 'storage'])).status).toBe(200);
+    await report({ php: PHP });
+    await expect.poll(async () => (await changeRoles(['standby'])).status).toBe(200);
   });
 });
 

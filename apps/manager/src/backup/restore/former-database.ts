@@ -106,8 +106,30 @@ function newTerm(former: string | null): string[] {
     // An import that has finished since the backup must not replace the data of live sites a second time.
     `DO $$ BEGIN IF to_regclass('public.account_import') IS NOT NULL THEN
        UPDATE public.account_import SET state = 'cancelled' WHERE state IN ('reading', 'running'); END IF; END $$`,
+    // The same holds for the restore of a site. It only finds out what has happened, and serves the site again.
+    `DO $$ BEGIN IF to_regclass('public.site_restore') IS NOT NULL THEN
+       UPDATE public.site_restore SET progress = progress - '{begunAt,commandId,awaited}'::text[] || jsonb_build_object(
+         'steps', CASE terms -> 'databases' WHEN 'null' THEN '["undo", "release"]' ELSE '["settle"]' END::jsonb,
+         'error', 'The manager was restored from a backup meanwhile, so check the site.')
+       WHERE is_open AND NOT progress ? 'isCommitted'; END IF; END $$`,
+    ...(former === null ? [] : [keepBackupCredentials(former)]),
   ];
 }
+
+/**
+ * Credentials that were replaced after the backup no longer work, so the destination then stays as it was before the
+ * restore. The detour through JSON copies the columns that both releases have.
+ */
+const keepBackupCredentials = (former: string): string =>
+  `DO $$ DECLARE merged jsonb; BEGIN
+     IF to_regclass('public.backup_destination') IS NULL OR to_regclass('${former}.backup_destination') IS NULL THEN RETURN; END IF;
+     SELECT to_jsonb(restored) || to_jsonb(kept) INTO merged
+       FROM public.backup_destination restored JOIN ${former}.backup_destination kept USING (id)
+       WHERE kept.password <> restored.password AND kept.revision > restored.revision;
+     IF merged IS NULL THEN RETURN; END IF;
+     DELETE FROM public.backup_destination;
+     INSERT INTO public.backup_destination SELECT * FROM jsonb_populate_record(NULL::public.backup_destination, merged);
+   END $$`;
 
 export interface Differences {
   /** Nodes whose configuration is newer than the restored one. */

@@ -1,6 +1,7 @@
 import { Column, Entity, type EntityManager } from 'typeorm';
-import type { BackupLocation, RecoveryKit } from '#libs/contracts';
+import type { BackupCredentials, BackupLocation, RecoveryKit } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
+import { readEd25519PublicKey } from '#libs/uploads';
 import { readEntities } from '../../platform/database/prepared.js';
 import { VersionedEntity } from '../../platform/database/versioned.entity.js';
 import { SEALED } from '../../platform/secrets/seal-mark.js';
@@ -32,6 +33,10 @@ export class BackupDestinationEntity extends VersionedEntity {
   @Column('text')
   password!: string;
 
+  /** All earlier values of `password`. Disks and places that were not in use at a change still have one of them. */
+  @Column('text', { array: true, default: '{}' })
+  formerPasswords!: string[];
+
   @Column('text')
   managerPassword!: string;
 
@@ -41,13 +46,34 @@ export class BackupDestinationEntity extends VersionedEntity {
   @Column('text')
   sshPublicKey!: string;
 
-  /** Null if no recovery kit with the present location was downloaded. */
+  /** The nodes that may know the present credentials. The removal of one of them replaces the credentials. */
+  @Column('text', { array: true, default: '{}' })
+  holderIds!: string[];
+
+  /** The nodes that were asked to add the next credentials, and so know them already. */
+  @Column('text', { array: true, default: '{}' })
+  nextHolderIds!: string[];
+
+  /** The credentials that were replaced, until they no longer work at the destination. */
+  @Column('jsonb', { nullable: true })
+  formerCredentials!: BackupCredentials | null;
+
+  /** An S3 key that a removed node knows. Only the admin can replace it. */
+  @Column('text', { nullable: true })
+  exposedAccessKeyId!: string | null;
+
+  /** Null if no recovery kit with the present location and credentials was downloaded. */
   @Column('timestamptz', { nullable: true })
   kitDownloadedAt!: Date | null;
 }
 
 type Cipher = Pick<SecretCipher, 'decrypt'>;
 export type DecryptedDestination = Pick<RecoveryKit, 'location' | 'password' | 'managerPassword'>;
+
+export interface RenewedKit extends RecoveryKit {
+  /** Former credentials that still work at the destination. */
+  readonly replaced?: BackupCredentials;
+}
 
 export async function readDestinationRow(tx: EntityManager): Promise<BackupDestinationEntity | undefined> {
   const [row] = await readEntities(tx, BackupDestinationEntity, 'LIMIT 1');
@@ -66,18 +92,53 @@ export async function readBackupDestination(
   return row === undefined ? null : { ...row, ...(await decryptDestination(row, cipher)) };
 }
 
-/** Enables backups at another address of the same repositories, such as the one in a recovery kit. */
-export async function writeBackupLocation(
-  tx: Pick<EntityManager, 'query'>,
-  cipher: Pick<SecretCipher, 'encrypt'>,
-  location: BackupLocation,
-): Promise<void> {
-  const stored = await convertSecret(location, async (secret) => SEALED + (await cipher.encrypt(secret)));
+/** Call this before a node's documents are deleted. The periodic search for holders misses one that is only seconds old. */
+export async function recordIfCredentialHolder(tx: EntityManager, nodeId: string): Promise<void> {
   await tx.query(
-    `UPDATE backup_destination SET location = $1, is_enabled = true, warnings = '{}', revision = revision + 1`,
-    [stored],
+    `UPDATE backup_destination SET holder_ids = holder_ids || $1::text WHERE $1::text <> ALL (holder_ids) AND password IN (
+       SELECT document #>> '{sections,backupDestination,password}' FROM machine_state WHERE machine_id = $1::text)`,
+    [nodeId],
   );
 }
+
+/**
+ * Enables backups with the location and credentials of a recovery kit. The lost nodes no longer count as holders, so that
+ * the recovery does not replace these credentials at once.
+ */
+export async function writeBackupCredentials(
+  tx: Pick<EntityManager, 'query'>,
+  cipher: Pick<SecretCipher, 'encrypt'>,
+  kit: RenewedKit,
+): Promise<void> {
+  const { location, password } = await encryptCredentials(kit, cipher);
+  const plain = kit.location;
+  await tx.query(
+    `UPDATE backup_destination SET location = $1, password = $2, ssh_private_key = coalesce($3, ssh_private_key),
+       ssh_public_key = coalesce($4, ssh_public_key), holder_ids = '{}', next_holder_ids = '{}',
+       former_credentials = $5, former_passwords = $6, is_enabled = true, warnings = '{}', revision = revision + 1`,
+    [
+      location,
+      password,
+      location.kind === 'sftp' ? location.privateKey : null,
+      plain.kind === 'sftp' ? readEd25519PublicKey(plain.privateKey) : null,
+      kit.replaced === undefined ? null : await encryptCredentials(kit.replaced, cipher),
+      await Promise.all((kit.formerPasswords ?? []).map((former) => encrypt(former, cipher))),
+    ],
+  );
+}
+
+export async function encryptCredentials(
+  { location, password }: BackupCredentials,
+  cipher: Pick<SecretCipher, 'encrypt'>,
+): Promise<BackupCredentials> {
+  return {
+    location: await convertSecret(location, (secret) => encrypt(secret, cipher)),
+    password: await encrypt(password, cipher),
+  };
+}
+
+const encrypt = async (secret: string, cipher: Pick<SecretCipher, 'encrypt'>): Promise<string> =>
+  SEALED + (await cipher.encrypt(secret));
 
 async function convertSecret(
   location: BackupLocation,
@@ -88,20 +149,26 @@ async function convertSecret(
   return location;
 }
 
+async function decrypt(text: string, cipher: Cipher): Promise<string> {
+  const secret = await cipher.decrypt(text.slice(SEALED.length));
+  if (secret !== null) return secret;
+  throw new DomainError('conflict', 'The passwords of the backups were encrypted with another key.', {
+    hint: "Restore the file secrets.key in the manager's state directory.",
+  });
+}
+
 export async function decryptDestination(
   { location, password, managerPassword }: DecryptedDestination,
   cipher: Cipher,
 ): Promise<DecryptedDestination> {
-  const decrypt = async (text: string): Promise<string> => {
-    const secret = await cipher.decrypt(text.slice(SEALED.length));
-    if (secret !== null) return secret;
-    throw new DomainError('conflict', 'The passwords of the backups were encrypted with another key.', {
-      hint: "Restore the file secrets.key in the manager's state directory.",
-    });
-  };
   return {
-    location: await convertSecret(location, decrypt),
-    password: await decrypt(password),
-    managerPassword: await decrypt(managerPassword),
+    location: await convertSecret(location, (text) => decrypt(text, cipher)),
+    password: await decrypt(password, cipher),
+    managerPassword: await decrypt(managerPassword, cipher),
   };
 }
+
+export const decryptFormerPasswords = (
+  { formerPasswords }: BackupDestinationEntity,
+  cipher: Cipher,
+): Promise<string[]> => Promise.all(formerPasswords.map((text) => decrypt(text, cipher)));

@@ -46,3 +46,6 @@ export async function readBackupRecord(stateDir: string): Promise<BackupRecord |
     .catch(() => null);
   return { last: backups.at(-1) ?? null, copy };
 }
+
+/** The file with the passphrase that encrypts the copies of backups if the admin has set none. */
+export const generatedPassphraseOf = (stateDir: string): string => join(stateDir, 'backup-passphrase');

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Inject, Injectable } from '@nestjs/common';
@@ -7,7 +8,8 @@ import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manage
 import { Transactor } from '../../platform/database/transactor.js';
 import type { NewAlarm } from '../../records/alarms/alarm.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
-import { type BackupRecord, readBackupRecord } from './backup-directory.js';
+import { keepAlarms } from '../../records/alarms/keep-alarms.js';
+import { type BackupRecord, generatedPassphraseOf, readBackupRecord } from './backup-directory.js';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
@@ -34,6 +36,8 @@ export class BackupWatch extends BackgroundLoop {
   }
 
   async work(): Promise<void> {
+    const parts = { alarms: this.alarms, transactor: this.transactor };
+    await keepAlarms(parts, 'backup-passphrase', findUnsavedPassphrase(this.config));
     const record = await readBackupRecord(this.config.stateDir);
     if (record === null) return;
     const begun = (await stat(join(this.config.stateDir, 'backups'))).mtime;
@@ -65,6 +69,15 @@ const alarm = (message: string): NewAlarm => ({
   message,
   hint: HINT,
 });
+
+/** Naming the file in the settings is how the admin confirms that the passphrase is stored elsewhere. */
+function findUnsavedPassphrase({ stateDir, backupCopyTo, backupPassphraseFile }: ManagerConfig): NewAlarm[] {
+  const file = generatedPassphraseOf(stateDir);
+  if (backupCopyTo === undefined || backupPassphraseFile !== undefined || !existsSync(file)) return [];
+  const message = `The copies of the manager's backups can be restored only with the passphrase in ${file}.`;
+  const hint = `Store it outside this host. Then add DIRECTORATE_BACKUP_PASSPHRASE_FILE=${file} to manager.env, and restart the manager.`;
+  return [{ code: 'backup-passphrase', severity: 'warning', subject: SUBJECT, message, hint }];
+}
 
 function overdue(last: Date | null, days: number): NewAlarm | null {
   if (days < OVERDUE_DAYS) return null;

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import type { BackupLocation } from '#libs/contracts';
+import type { BackupCredentials } from '#libs/contracts';
 
 /** The manager runs no commands. It creates this file, and directorate-backup-destination.path starts the backup. */
 export const requestFileOf = (stateDir: string): string => join(stateDir, 'backup-request');
@@ -25,9 +25,14 @@ const destinationRecord = z.object({
 export type DestinationRecord = z.infer<typeof destinationRecord>;
 export type StoredRecord = DestinationRecord & { readonly touchedAt: Date };
 
-export function hashDestination({ location, markerId }: { location: BackupLocation; markerId: string | null }): string {
+/** The password counts, because a backup of the manager with a former one could not open the other repositories. */
+export function hashDestination({
+  location,
+  markerId,
+  password,
+}: BackupCredentials & { markerId: string | null }): string {
   return createHash('sha256')
-    .update(JSON.stringify([location, markerId]))
+    .update(JSON.stringify([location, markerId, password]))
     .digest('hex');
 }
 

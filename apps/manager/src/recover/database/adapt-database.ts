@@ -1,6 +1,5 @@
 import type { ManagerConfig } from '#libs/config';
-import type { RecoveryKit } from '#libs/contracts';
-import { writeBackupLocation } from '../../fleet/backups/backup-destination.entity.js';
+import { type RenewedKit, writeBackupCredentials } from '../../fleet/backups/backup-destination.entity.js';
 import type { MachineAddress } from '../../fleet/machines/machine.js';
 import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
 import { SystemClock } from '../../platform/config/clock.js';
@@ -21,7 +20,7 @@ export interface NewHost {
 /** Turns the database of the lost cluster into that of a cluster which waits for this host as its only node. */
 export function adaptDatabase(
   config: ManagerConfig,
-  kit: RecoveryKit,
+  kit: RenewedKit,
   plan: RecoveryPlan,
   host: NewHost,
 ): Promise<void> {
@@ -32,7 +31,7 @@ export function adaptDatabase(
     await replaceNodes(tx, { id: host.nodeId, addresses: [quorumIp, ...host.addresses.map(({ address }) => address)] });
     await moveAddresses(tx, plan, host);
     // The backups may have moved, or have new credentials, since this one was made.
-    await writeBackupLocation(tx, new SecretCipher(config), kit.location);
+    await writeBackupCredentials(tx, new SecretCipher(config), kit);
     await new AuditService(new Transactor(tx.dataSource), new SystemClock()).append(tx, {
       actor: SYSTEM_ACTOR,
       action: 'cluster.recover',

@@ -18,6 +18,7 @@ export async function endUnfinishedWork(tx: EntityManager): Promise<void> {
     UPDATE site_move SET phase = 'cancelled', paused_at = NULL, ended_at = now() WHERE ended_at IS NULL;
     DELETE FROM site_copy USING store WHERE store.id = store_id AND kind = 'machine';
     DELETE FROM site_roll_operation;
+    DELETE FROM site_restore WHERE is_open;
     DELETE FROM node_task;
     DELETE FROM rolling_run;
     DELETE FROM recovery;

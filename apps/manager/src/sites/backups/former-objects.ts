@@ -11,6 +11,10 @@ import { MailDomains } from '../../mail/objects/mail-domains.service.js';
 import { MailForwarders } from '../../mail/objects/mail-forwarders.service.js';
 import { Mailboxes } from '../../mail/objects/mailboxes.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
+import { objectName } from '../../platform/actor/granted-object.js';
+import type { Scope } from '../../platform/actor/scopes.js';
+import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
+import { dryRun } from '../../platform/database/dry-run.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 
 /** A mail domain comes before its addresses. */
@@ -25,6 +29,13 @@ export interface ObjectRestore {
   /** Narrows the mail to these mailboxes and their domains. */
   readonly mailboxes: readonly string[] | undefined;
   readonly zones: boolean;
+}
+
+/** A restore of objects that waits for the site's data, with the rights that its user had at the request. */
+export interface DeferredObjects extends ObjectRestore {
+  readonly user: Pick<Actor, 'userId' | 'role'>;
+  readonly scopes: Scope[];
+  readonly scopesOnSite: Scope[];
 }
 
 const TOO_OLD = 'Skip the mail addresses and DNS zones: the oldest revision that is kept is newer than the backup.';
@@ -50,8 +61,9 @@ export class FormerObjects {
   ): Promise<string[]> {
     const kinds = [...(mail ? MAIL_KINDS : []), ...(zones ? ['dns-zone'] : [])];
     if (kinds.length === 0) return [];
-    const objects = await readFormerObjects(tx, siteId, at, kinds);
-    if (objects === null) return [TOO_OLD];
+    const revision = await findRevisionAt(tx, at);
+    if (revision === null) return [TOO_OLD];
+    const objects = await readFormerObjects<RestoredObject>(tx, siteId, revision, kinds);
     const present = new Map((await tx.findBy(SiteObjectEntity, { siteId })).map((one) => [identify(one), one]));
     const lines: string[] = [];
     for (const former of objects.filter((one) => isChosen(one, mailboxes))) {
@@ -64,6 +76,24 @@ export class FormerObjects {
       }
     }
     return lines;
+  }
+
+  /** Changes nothing yet. `lines` say what would be restored now. */
+  async defer(
+    tx: EntityManager,
+    actor: Actor,
+    objects: ObjectRestore,
+  ): Promise<{ lines: string[]; deferred?: DeferredObjects }> {
+    if (!objects.mail && !objects.zones) return { lines: [] };
+    const lines = await dryRun({ run: (work) => tx.transaction(work) }, (trial) => this.restore(trial, actor, objects));
+    const { userId, role, scopes, grants } = actor;
+    const scopesOnSite = [...(grants.get(objectName('site', objects.siteId)) ?? [])];
+    return { lines, deferred: { ...objects, user: { userId, role }, scopes: [...scopes], scopesOnSite } };
+  }
+
+  restoreDeferred(tx: EntityManager, { user, scopes, scopesOnSite, ...objects }: DeferredObjects): Promise<string[]> {
+    const grants = new Map([[objectName('site', objects.siteId), new Set(scopesOnSite)]]);
+    return this.restore(tx, { ...SYSTEM_ACTOR, ...user, scopes: new Set(scopes), grants }, objects);
   }
 
   /** Returns false if there is nothing to do. */
@@ -98,25 +128,25 @@ function isChosen({ kind, name }: RestoredObject, mailboxes: readonly string[] |
 const identify = ({ kind, name, spec }: FormerObject): string =>
   `${kind} ${kind === 'dns-zone' ? (spec as DnsZoneSpec).domain : name}`;
 
-/** Returns the objects in the order of `kinds`, or null if the revision of that time is no longer kept. */
-async function readFormerObjects(
+/** Returns the number of the revision that was current at a time, or null if it is no longer kept. */
+export async function findRevisionAt(tx: EntityManager, at: string): Promise<number | null> {
+  const sql = 'SELECT number FROM configuration_revision WHERE created_at <= $1 ORDER BY number DESC LIMIT 1';
+  return (await rowsOf<{ number: number }>(tx, sql, [at]))[0]?.number ?? null;
+}
+
+/** Returns the objects in the order of `kinds`. */
+export function readFormerObjects<Former extends FormerObject>(
   tx: EntityManager,
   siteId: string,
-  at: string,
+  revision: number,
   kinds: readonly string[],
-): Promise<RestoredObject[] | null> {
-  const [revision] = await rowsOf<{ number: number }>(
+): Promise<Former[]> {
+  return rowsOf<Former>(
     tx,
-    'SELECT number FROM configuration_revision WHERE created_at <= $1 ORDER BY number DESC LIMIT 1',
-    [at],
-  );
-  if (revision === undefined) return null;
-  return rowsOf<RestoredObject>(
-    tx,
-    `SELECT type AS kind, body ->> 'site_id' AS "siteId", body ->> 'name' AS name, body -> 'tags' AS tags, body -> 'spec' AS spec
+    `SELECT id, type AS kind, body ->> 'site_id' AS "siteId", body ->> 'name' AS name, body -> 'tags' AS tags, body -> 'spec' AS spec
      FROM configuration_object WHERE type = ANY ($1::text[]) AND body ->> 'site_id' = $2
        AND from_revision <= $3 AND (to_revision IS NULL OR to_revision > $3)
      ORDER BY array_position($1::text[], type), id`,
-    [kinds, siteId, revision.number],
+    [kinds, siteId, revision],
   );
 }

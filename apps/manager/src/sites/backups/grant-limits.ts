@@ -30,9 +30,13 @@ export async function assertBelowDailyLimit(
   const { type, perDay, what } = LIMITS[kind];
   const runs = await rowsOf(
     tx,
-    `SELECT operation_id FROM command WHERE type = $1 AND payload->>'site' = $2 AND created_at > $3 GROUP BY operation_id
+    `SELECT operation_id FROM command WHERE type = $1 AND payload->>'site' = $2 AND created_at > $3
+       AND operation_id NOT IN (SELECT operation_id FROM site_restore) GROUP BY operation_id
      HAVING bool_and(payload ?| '{paths,mailboxes}' AND payload->'databaseIds' = '[]'
-       AND NOT coalesce(payload->'paths' ? $5, false)) = $4`,
+       AND NOT coalesce(payload->'paths' ? $5, false)) = $4
+     UNION SELECT operation_id FROM site_restore
+     WHERE $1 = 'backup.restore' AND terms->>'site' = $2 AND (terms->>'requestedAt')::timestamptz > $3
+       AND (terms->'databases' = 'null' AND coalesce(NOT terms->'files'->'paths' ? $5, false)) = $4`,
     [type, siteName, new Date(now.getTime() - DAY_MS), kind === 'partial-restore', PAGES_PATH],
   );
   if (runs.length < perDay) return;
@@ -40,14 +44,17 @@ export async function assertBelowDailyLimit(
   throw new DomainError('forbidden', message, ASK_AN_OPERATOR);
 }
 
-/** A restore ignores the quota and keeps the replaced files, so repeated restores could otherwise fill the store. */
-export function assertWithinQuota({ name, spec, status }: SiteView): void {
-  if (spec.quotaBytes === 0 || (status.usedBytes ?? 0) <= spec.quotaBytes) return;
+export const isOverQuota = ({ spec, status }: SiteView): boolean =>
+  spec.quotaBytes > 0 && (status.usedBytes ?? 0) > spec.quotaBytes;
+
+/** A restore of paths or mail ignores the quota and keeps the replaced files, so repeated restores could otherwise fill the store. */
+export function assertWithinQuota(site: SiteView): void {
+  if (!isOverQuota(site)) return;
   throw new DomainError(
     'forbidden',
-    `Only an operator can restore the files of ${name} while the site is over its quota.`,
+    `Only an operator can restore single paths or mail of ${site.name} while the site is over its quota.`,
     {
-      hint: 'Delete the directories html-before-…, files-before-… and restored-… of earlier restores, or ask an operator.',
+      hint: 'Delete the directories files-before-… of earlier restores, restore the whole site, or ask an operator.',
     },
   );
 }

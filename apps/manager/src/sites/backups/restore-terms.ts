@@ -5,6 +5,11 @@ import type { RestoreSiteBackup, SitePartsChoice } from './site-backup.dto.js';
 import type { Holder } from './site-holders.js';
 import { toRestoredPaths } from './site-paths.js';
 
+export const RESTORE_BEGINS_WITHIN_MS = 15 * 60_000;
+
+/** Names an extra backup after its time. */
+export const nameBackupAt = (at: Date): string => at.toISOString().replace(/\.\d+/, '');
+
 /** What a restore does with the site's files. */
 export type FileTerms = Pick<CommandPayload<'backup.restore'>, 'restores' | 'paths' | 'mailboxes'>;
 
@@ -42,7 +47,7 @@ const nameItems = (items: readonly string[], one: string, many: string): string[
   items.length > NAMED_ITEMS ? [`${items.length} ${many}`] : items.map((item) => `the ${one} ${JSON.stringify(item)}`);
 
 function nameFiles({ restores = 'pages', paths, mailboxes }: FileTerms): string[] {
-  const pages = paths === undefined ? ['the files'] : nameItems(paths, 'path', 'paths');
+  const pages = paths === undefined ? ['all files'] : nameItems(paths, 'path', 'paths');
   const mail = mailboxes === undefined ? ['the mail'] : nameItems(mailboxes, 'mailbox', 'mailboxes');
   return [...(restores === 'mail' ? [] : pages), ...(restores === 'pages' ? [] : mail)];
 }

@@ -69,7 +69,8 @@ export class SiteBackupContents {
         Object.assign(times, list.times);
         for (const backup of list.files) entryOf(backup).hasFiles = true;
         for (const { id, name } of holder.databases) {
-          for (const backup of list.databases[id] ?? []) entryOf(backup).databases.push(name);
+          const names = [...(list.databases[id] ?? []), ...(list.emptyDatabases?.[id] ?? [])];
+          for (const backup of names) entryOf(backup).databases.push(name);
         }
       }),
     );

@@ -8,6 +8,7 @@ import { OperationsService } from '../../records/operations/operations.service.j
 import { listLogNotes } from '../activity/operation-notes.js';
 import { SitesService } from '../core/sites.service.js';
 import { isOwner } from './grant-limits.js';
+import { findUndoableRestore } from './restores/site-restore.js';
 import type { BackupRunsView, BackupRunView } from './site-backup.dto.js';
 
 const SHOWN_RUNS = 3;
@@ -33,7 +34,8 @@ export class SiteBackupRuns {
        ORDER BY id DESC LIMIT ${SHOWN_RUNS}`,
       [site.id, new Date(this.clock.now().getTime() - SHOWN_MS), isOwner(actor), actor.userId],
     );
-    return { runs: await Promise.all(rows.map(async ({ id }) => toRunView(await this.operations.get(id)))) };
+    const runs = await Promise.all(rows.map(async ({ id }) => toRunView(await this.operations.get(id))));
+    return { runs, canUndo: (await findUndoableRestore(this.transactor.reader, site.id)) !== null };
   }
 }
 

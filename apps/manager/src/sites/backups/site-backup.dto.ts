@@ -72,6 +72,15 @@ export class RestoreSiteBackup extends SitePartsChoice {
   @IsBoolean()
   mail?: boolean;
 
+  /**
+   * Whether a restore of all files also brings back the settings, cron jobs, redirects and protected directories that
+   * the site had at the backup. The default is true.
+   */
+  @ApiPropertyOptional({ type: Boolean })
+  @Optional()
+  @IsBoolean()
+  settings?: boolean;
+
   /** Whether the site's DNS zones get the records that they had at the backup. The default is false. */
   @ApiPropertyOptional({ type: Boolean })
   @Optional()
@@ -93,7 +102,7 @@ export class SiteBackupView {
   /** Whether the backup has the site's files. */
   hasFiles!: boolean;
 
-  /** Those of the site's current databases that the backup has. Databases without tables are not backed up. */
+  /** Those of the site's current databases that the backup has. A database that was empty counts. */
   @ApiProperty({ type: [String], example: ['shop_wp'] })
   databases!: string[];
 }
@@ -180,4 +189,7 @@ export class BackupRunsView {
   /** Newest first. */
   @ApiProperty({ type: [BackupRunView] })
   runs!: BackupRunView[];
+
+  /** Whether the site's last restore can be undone. */
+  canUndo!: boolean;
 }

@@ -11,6 +11,7 @@ import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
 import { Creates, Refuses, Shows } from '../../platform/http/openapi.js';
+import type { Sent } from './orders.js';
 import { SiteBackupContents } from './site-backup-contents.js';
 import { SiteBackupRuns } from './site-backup-runs.js';
 import {
@@ -82,8 +83,8 @@ export class SiteBackupsController {
   }
 
   /**
-   * Replaces the site's pages, databases and DNS records with those of a backup, and brings back deleted mail. The log
-   * of the operation says where the previous pages and databases are kept.
+   * Replaces the site's files, databases and settings with those of a backup, all together or not at all. On request,
+   * it also brings back deleted mail and DNS records. The site is stopped meanwhile, and what is replaced is backed up.
    */
   @Post('restore')
   @HttpCode(202)
@@ -97,8 +98,30 @@ export class SiteBackupsController {
     @PreferWait() waitSeconds: number,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<OperationAnswer<SiteView>> {
-    const result = await this.backups.restore(actor, id, input, dryRun);
+    return this.answerRestore(reply, await this.backups.restore(actor, id, input, dryRun), waitSeconds);
+  }
+
+  /** Gives the site back what its last restore replaced. This is itself a restore, which can be undone in turn. */
+  @Post('undo')
+  @HttpCode(202)
+  @Creates('not-found')
+  @Operates(SiteView)
+  async undo(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Query() { dryRun }: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<SiteView>> {
+    return this.answerRestore(reply, await this.backups.undo(actor, id, dryRun), waitSeconds);
+  }
+
+  private async answerRestore(
+    reply: FastifyReply,
+    result: Sent,
+    waitSeconds: number,
+  ): Promise<OperationAnswer<SiteView>> {
     const answer = await this.answers.respond(reply, result, { waitSeconds, view: (site) => this.views.view(site) });
-    return { ...answer, plan: dryRun ? result.preview : null };
+    return { ...answer, plan: result.operation === null ? result.preview : null };
   }
 }

@@ -18,6 +18,11 @@ import { BackupScheduleEntity, readScheduleSections } from './backup-schedule.en
 import { backupScheduleApi, BackupSchedules } from './backup-schedules.service.js';
 import { BackupDestinationModule } from './destination/backup-destination.module.js';
 import { FormerObjects } from './former-objects.js';
+import { FormerDatabases } from './restores/former-databases.js';
+import { RestoreWatch } from './restores/restore-watch.js';
+import { SiteHolds } from './restores/site-holds.js';
+import { SiteRestores } from './restores/site-restores.service.js';
+import { StepCommands } from './restores/step-commands.js';
 import { SiteBackupContents } from './site-backup-contents.js';
 import { SiteBackupRuns } from './site-backup-runs.js';
 import { SiteBackupsController } from './site-backups.controller.js';
@@ -50,11 +55,16 @@ const SCHEDULE_STEP = { command: 'update the backup schedule', reason: 'it has c
   providers: [
     AbandonedTransfers,
     BackupSchedules,
+    FormerDatabases,
     FormerObjects,
     SiteBackupContents,
     SiteBackupRuns,
     SiteBackups,
     SiteHolders,
+    SiteHolds,
+    SiteRestores,
+    StepCommands,
+    RestoreWatch,
   ],
 })
 export class SiteBackupsModule {

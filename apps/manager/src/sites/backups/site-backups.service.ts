@@ -1,8 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
-import type { MachinePlanView } from '../../changes/change.dto.js';
-import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
+import { ChangesService } from '../../changes/changes.service.js';
 import { assertNoTransfer } from '../../databases/objects/database-transfers.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
 import { assertSiteIsIdle } from '../../site-imports/model/open-imports.js';
@@ -12,31 +11,19 @@ import { SitesService } from '../core/sites.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { Clock } from '../../platform/config/clock.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
+import { Transactor } from '../../platform/database/transactor.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
-import { FormerObjects, type ObjectRestore } from './former-objects.js';
-import { assertBelowDailyLimit, assertWithinQuota, isOwner, PAGES_PATH, type RunKind } from './grant-limits.js';
-import { type FileTerms, isPartial, nameParts, readRestoreRequest } from './restore-terms.js';
+import { FormerObjects } from './former-objects.js';
+import { assertBelowDailyLimit, assertWithinQuota, isOwner } from './grant-limits.js';
+import { classify, describePlan, describeWork, type Order, type PreparedOrder, type Sent } from './orders.js';
+import { isPartial, nameBackupAt, nameParts, readRestoreRequest, RESTORE_BEGINS_WITHIN_MS } from './restore-terms.js';
+import { findUndoableRestore } from './restores/site-restore.js';
+import { canRestoreInSteps, SiteRestores } from './restores/site-restores.service.js';
+import { fitToBackup } from './fit-to-backup.js';
 import { SiteBackupContents } from './site-backup-contents.js';
-import type { RestoreSiteBackup, SiteBackupView, SitePartsChoice } from './site-backup.dto.js';
+import type { RestoreSiteBackup, SitePartsChoice } from './site-backup.dto.js';
 import { assertCanRestoreParts, canRestoreParts, type Holder, SiteHolders, toSiteParts } from './site-holders.js';
 import { restartPhpAfter } from '../model/cache-times.js';
-
-const RESTORE_BEGINS_WITHIN_MS = 15 * 60_000;
-
-interface Order {
-  readonly type: 'backup.create' | 'backup.restore';
-  readonly title: string;
-  readonly site: SiteEntity;
-  readonly holders: readonly Holder[];
-  readonly backup: string;
-  readonly dryRun: boolean;
-  readonly terms?: FileTerms;
-  readonly discardsDamaged?: boolean;
-  readonly objects?: ObjectRestore | undefined;
-}
-
-/** `preview` says what each node does. */
-type Sent = ChangeResult<SiteEntity> & { readonly preview: MachinePlanView[] };
 
 /** Makes and restores the backups of a site. The nodes do the work. */
 @Injectable()
@@ -50,13 +37,15 @@ export class SiteBackups {
     private readonly changes: ChangesService,
     private readonly operations: OperationsService,
     private readonly outbox: CommandOutbox,
+    private readonly restores: SiteRestores,
+    private readonly transactor: Transactor,
     private readonly clock: Clock,
   ) {}
 
   async create(actor: Actor, siteId: string, choice: SitePartsChoice): Promise<Sent> {
     const site = await this.sites.getUnarchived(siteId);
     const holders = await this.requireHolders(site, choice);
-    const backup = this.clock.now().toISOString().replace(/\.\d+/, '');
+    const backup = nameBackupAt(this.clock.now());
     return this.send(actor, {
       type: 'backup.create',
       title: `Back up the site ${site.name}`,
@@ -67,25 +56,72 @@ export class SiteBackups {
     });
   }
 
-  /** Nothing is restored unless the backup has every chosen part, because old files may not fit a current database. */
   async restore(actor: Actor, siteId: string, input: RestoreSiteBackup, dryRun: boolean): Promise<Sent> {
-    const { backup, zones = false, discardDamaged: discardsDamaged = false } = input;
+    const order = await this.prepareRestore(actor, siteId, input, dryRun);
+    const { site, holders, terms = {} } = order;
+    const addsFiles = isPartial(terms) || terms.restores !== 'pages';
+    if (isOwner(actor) && addsFiles && holders.some(({ store }) => store !== null))
+      assertWithinQuota(await this.views.view(site));
+    return this.send(actor, order);
+  }
+
+  /** Restores the same parts as the site's last restore did, from the backup of what that one replaced. */
+  async undo(actor: Actor, siteId: string, dryRun: boolean): Promise<Sent> {
+    const { id, name } = await this.sites.getUnarchived(siteId);
+    const last = await findUndoableRestore(this.transactor.reader, id);
+    if (last === null) throw new DomainError('conflict', `${name} has no restore that can be undone.`);
+    const { files, databases, settings, requestedAt, backup, isUndo } = last.terms;
+    const parts = {
+      files: files !== null,
+      databases: databases?.names ?? [],
+      ...(files?.paths && { paths: files.paths }),
+    };
+    const order = await this.prepareRestore(actor, id, { ...parts, backup: last.progress.savedAs ?? '' }, dryRun);
+    const title = `Undo the restore of the site ${name} from the backup ${backup}`;
+    const settingsAt = settings === null ? undefined : requestedAt;
+    return this.send(actor, { ...order, title, settingsAt, isUndo: true, isFree: !isUndo });
+  }
+
+  private async prepareRestore(
+    actor: Actor,
+    siteId: string,
+    input: RestoreSiteBackup,
+    dryRun: boolean,
+  ): Promise<Order> {
+    const { backup, zones = false, settings = true, discardDamaged: discardsDamaged = false } = input;
     const site = await this.sites.getUnarchived(siteId);
     const { choice, terms } = readRestoreRequest(input, site.name);
-    const holders = await this.requireHolders(site, choice, { mayBeNone: zones });
-    for (const holder of holders) if (holder.store !== null && isPartial(terms)) assertCanRestoreParts(holder);
-    if (isOwner(actor) && choice.files) assertWithinQuota(await this.views.view(site));
+    const chosen = await this.requireHolders(site, choice, { mayBeNone: zones });
+    for (const holder of chosen) if (holder.store !== null && isPartial(terms)) assertCanRestoreParts(holder);
     // No node restores zones, but only the nodes know the time of the backup.
-    const asked = holders.length > 0 ? holders : (await this.holders.find(site, {})).holders;
+    const asked = chosen.length > 0 ? chosen : (await this.holders.find(site, {})).holders;
     const { backups, warnings, times } = await this.contents.queryHolders(actor, site, asked);
     if (warnings.length > 0) throw new DomainError('conflict', warnings.join(' '));
-    assertHasParts(backups, { site, holders, backup });
+    const { holders, skipped } = await fitToBackup(
+      this.transactor.reader,
+      backups,
+      { site, holders: chosen, backup },
+      input,
+    );
     const title = `Restore ${isPartial(terms) || !choice.files ? 'parts of ' : ''}the site ${site.name} from the backup ${backup}`;
     const at = times[backup];
     const mail = { mail: terms.restores !== 'pages', mailboxes: terms.mailboxes };
     const objects = at === undefined ? undefined : { ...mail, siteId: site.id, at, zones };
-    const order = { title, site, holders, backup, dryRun, terms, discardsDamaged, objects };
-    return this.send(actor, { ...order, type: 'backup.restore' });
+    const [settingsAt, databasesAt] = [settings ? at : undefined, choice.databases === undefined ? at : undefined];
+    return {
+      type: 'backup.restore',
+      title,
+      site,
+      holders,
+      backup,
+      dryRun,
+      terms,
+      discardsDamaged,
+      objects,
+      settingsAt,
+      databasesAt,
+      skipped,
+    };
   }
 
   private async requireHolders(
@@ -101,9 +137,10 @@ export class SiteBackups {
   }
 
   private async send(actor: Actor, order: Order): Promise<Sent> {
-    const { type, title, site, holders, backup, dryRun, objects, terms } = order;
+    const { type, title, site, holders, backup, dryRun, terms, isFree = false } = order;
     const subject = { type: 'site', id: site.id, name: site.name };
-    let lines: string[] = [];
+    const isInSteps = replacesWebData(order) && canRestoreInSteps(order);
+    let prepared: PreparedOrder | undefined;
     const result = await this.changes.apply({
       actor,
       action: type,
@@ -112,28 +149,30 @@ export class SiteBackups {
       work: async (tx) => {
         await lockUntilCommit(tx, 'hosting');
         await assertSiteIsIdle(tx, site);
-        if (isOwner(actor)) await assertBelowDailyLimit(tx, classify(order), site.name, this.clock.now());
-        for (const { node } of holders) await assertNoTransfer(tx, node);
-        lines = objects === undefined ? [] : await this.formerObjects.restore(tx, actor, objects);
+        if (isOwner(actor) && !isFree) await assertBelowDailyLimit(tx, classify(order), site.name, this.clock.now());
+        prepared = await (isInSteps ? this.restores.prepare(tx, actor, order) : this.prepareCommands(tx, actor, order));
         const parts = holders.flatMap((holder) => nameParts(holder, terms));
-        return { subject, before: null, after: { backup, parts, objects: lines }, object: site };
+        return { subject, before: null, after: { backup, parts, objects: prepared.lines }, object: site };
       },
       announce: async (tx, operationId) => {
-        for (const line of lines) await this.operations.log(operationId, line, tx);
-        await this.addCommands(tx, actor, operationId, order);
-        if (replacesWebData(order)) await restartPhpAfter(tx, operationId, site.id);
+        for (const line of prepared?.logged ?? []) await this.operations.log(operationId, line, tx);
+        await prepared?.start(operationId);
         return holders.length;
       },
     });
-    const reason = `the backup ${backup} was requested`;
-    const preview = holders.map((holder) => ({
-      machineId: holder.node.id,
-      name: holder.node.name,
-      steps: [{ command: describeWork(order, holder), reason }],
-    }));
-    if (lines.length > 0)
-      preview.push({ machineId: '', name: 'manager', steps: lines.map((command) => ({ command, reason })) });
-    return { ...result, preview };
+    return { ...result, preview: describePlan(order, prepared?.lines ?? []) };
+  }
+
+  /** Prepares a backup, or a restore that needs no steps, which each node carries out with a single command. */
+  private async prepareCommands(tx: EntityManager, actor: Actor, order: Order): Promise<PreparedOrder> {
+    const { site, holders, objects, skipped = [] } = order;
+    for (const { node } of holders) await assertNoTransfer(tx, node);
+    const lines = [...skipped, ...(objects === undefined ? [] : await this.formerObjects.restore(tx, actor, objects))];
+    const start = async (operationId: string): Promise<void> => {
+      await this.addCommands(tx, actor, operationId, order);
+      if (replacesWebData(order)) await restartPhpAfter(tx, operationId, site.id);
+    };
+    return { lines, logged: lines, start };
   }
 
   /**
@@ -172,31 +211,3 @@ export class SiteBackups {
 const replacesWebData = ({ type, holders, terms }: Order): boolean =>
   type === 'backup.restore' &&
   holders.some(({ store, databases }) => databases.length > 0 || (store !== null && terms?.restores !== 'mail'));
-
-function classify({ terms, holders }: Order): RunKind {
-  if (terms === undefined) return 'backup';
-  if (terms.paths?.includes(PAGES_PATH)) return 'restore';
-  return isPartial(terms) && holders.every(({ databases }) => databases.length === 0) ? 'partial-restore' : 'restore';
-}
-
-function assertHasParts(
-  backups: readonly SiteBackupView[],
-  { site, holders, backup }: Pick<Order, 'site' | 'holders' | 'backup'>,
-): void {
-  const found = backups.find(({ name }) => name === backup);
-  const hint = `"directorate backups list ${site.name}" shows the backups and their contents.`;
-  if (found === undefined)
-    throw new DomainError('not-found', `There is no backup ${backup} of ${site.name}.`, { hint });
-  const lacking = holders.flatMap(({ store, databases }) =>
-    nameParts({
-      store: found.hasFiles ? null : store,
-      databases: databases.filter(({ name }) => !found.databases.includes(name)),
-    }),
-  );
-  if (lacking.length === 0) return;
-  const message = `The backup ${backup} does not have ${lacking.join(' and ')}. Nothing was restored.`;
-  throw new DomainError('conflict', message, { hint: 'Choose another backup, or restore only the other parts.' });
-}
-
-const describeWork = ({ type, terms }: Order, holder: Holder): string =>
-  `${type === 'backup.create' ? 'Back up' : 'Restore'} ${nameParts(holder, terms).join(' and ')}`;

@@ -20,7 +20,7 @@ import type { readCpanelSettings } from './cpanel-settings.js';
 
 /** A backup has at most one top directory. The customer's own files are in `homedir`, and never count. */
 const SETTINGS_FILE = /^(?!homedir\/)([^/]+\/)?(mysql\.sql(-auth\.json)?|(cron|dnszones)\/[^/]+)$/;
-const DUMP_FILE = /^(?!homedir\/)(?:[^/]+\/)?mysql\/([^/]+)\.sql$/;
+const DUMP_FILE = /^(?!homedir\/)(?:[^/]+\/)?mysql\/([^/]+)\.(sql|create)$/;
 /** These dumps belong to cPanel's webmail. */
 export const WEBMAIL_DATABASES = ['roundcube', 'horde'];
 
@@ -43,6 +43,8 @@ interface Backup {
   readonly settings: readonly Entry[];
   /** The path of each database's dump, by its name. */
   readonly dumps: ReadonlyMap<string, string>;
+  /** The size of each database's dump, which is 0 if that has failed. */
+  readonly dumpBytes: ReadonlyMap<string, number>;
 }
 
 /** Reads the databases, their users, the cron jobs and the DNS zones from the full backup of a cPanel account. */
@@ -54,7 +56,7 @@ export class CpanelBackups {
   ) {}
 
   async examine({ source, site, domains }: CommandPayload<'cpanel.examine'>): Promise<CpanelAccount> {
-    const { files, settings, dumps } = await this.open(source);
+    const { files, settings, dumpBytes } = await this.open(source);
     const texts = await readTexts(files, settings);
     const host = findCpanelHost(texts, domains);
     // This also keeps a mistyped name from giving one customer's data to another.
@@ -64,7 +66,7 @@ export class CpanelBackups {
         `${source} is not a full backup of a cPanel account that has the domain ${domains.join(' or ')}.`,
       );
     const textOf = (name: string): string => texts.get(host.top + name) ?? '';
-    const databases = [...dumps.keys()].filter((name) => sqlName.safeParse(name).success).sort();
+    const databases = [...dumpBytes.keys()].filter((name) => sqlName.safeParse(name).success).sort();
     assertFewEnough(source, databases);
     const [, crontab = ''] = [...texts].find(([path]) => path.startsWith(`${host.top}cron/`)) ?? [];
     const { users, cronJobs, ...read } = await parseSettings(
@@ -73,7 +75,7 @@ export class CpanelBackups {
       { ...host, pages: `${SITES_FOLDER}/${site}/html` },
     );
     assertFewEnough(source, users, cronJobs);
-    const refused = [...dumps.keys()].filter((name) => !databases.includes(name));
+    const refused = [...dumpBytes.keys()].filter((name) => !databases.includes(name));
     const zones = domains
       .map((domain) => ({ domain, text: textOf(`dnszones/${domain}.db`) }))
       .filter(({ text }) => text !== '');
@@ -85,6 +87,7 @@ export class CpanelBackups {
     ];
     return {
       databases,
+      dumpBytes: Object.fromEntries(databases.map((name) => [name, dumpBytes.get(name) ?? 0])),
       users,
       cronJobs,
       zones: doZonesFit ? zones : [],
@@ -114,16 +117,20 @@ export class CpanelBackups {
   private async open(source: string): Promise<Backup> {
     const settings: Entry[] = [];
     const dumps = new Map<string, string>();
+    const dumpBytes = new Map<string, number>();
     const budget = new NameBudget('settings files');
     const files = await listSource(await this.directory.pathOf(source), (entry) => {
       if (!entry.isRegularFile) return;
-      const database = DUMP_FILE.exec(entry.path)?.[1];
-      if (database !== undefined && !WEBMAIL_DATABASES.includes(database)) dumps.set(database, entry.path);
-      if (dumps.size > DUMPS_MAX) assertFewEnough(source, [...dumps]);
+      const [, database, ending] = DUMP_FILE.exec(entry.path) ?? [];
+      if (database !== undefined && !WEBMAIL_DATABASES.includes(database)) {
+        if (ending === 'sql') dumps.set(database, entry.path);
+        dumpBytes.set(database, ending === 'sql' ? entry.bytes : (dumpBytes.get(database) ?? 0));
+      }
+      if (dumpBytes.size > DUMPS_MAX) assertFewEnough(source, [...dumpBytes]);
       if (!SETTINGS_FILE.test(entry.path) && !HOST_FILE.test(entry.path)) return;
       budget.spend(entry.path);
       settings.push(entry);
     });
-    return { files, settings, dumps };
+    return { files, settings, dumps, dumpBytes };
   }
 }

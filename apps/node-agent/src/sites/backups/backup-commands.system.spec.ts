@@ -66,6 +66,7 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
     expect(await commands['backup.list'](SITE, context)).toEqual({
       files: [],
       databases: { [shop.id]: [] },
+      emptyDatabases: { [shop.id]: [] },
       times: {},
     });
     await inShop(
@@ -83,6 +84,7 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
     expect(await commands['backup.list'](SITE, context)).toEqual({
       files: [BACKUP],
       databases: { [shop.id]: [BACKUP] },
+      emptyDatabases: { [shop.id]: [] },
       times: { [BACKUP]: expect.any(String) as string },
     });
   });

@@ -2,12 +2,13 @@ import { type BackupList, type CommandPayload, type SiteParts } from '#libs/cont
 import { DomainError, messageOf } from '#libs/errors';
 import type { BackupRetention } from '#libs/storage';
 import { resticFaultOf } from '#libs/host';
-import { type DatabaseBackups, nameDumps } from './database-backups.js';
+import { type DatabaseBackups, nameDumps, wasEmpty } from './database-backups.js';
 import { type DatabaseTransfers, describeImport } from '../../databases/transfers/database-transfers.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { selectListed } from './backup-names.js';
 import { RestoreRefused } from './extraction/snapshot-entries.js';
+import type { RequestedBackup } from './nightly-backups.js';
 import { type LeaderState, overlap } from './overlap.js';
 import { RepositoryQuestions } from './repository-questions.js';
 import type { Snapshot } from './snapshots.js';
@@ -40,7 +41,7 @@ export function backupCommands(
 }
 
 /** restic's errors name hosts, users and paths of the destination, which are not for a site's owner. */
-const explainTo =
+export const explainTo =
   ({ log }: BackupParts, { site, hidesDestination }: Pick<SiteParts, 'site' | 'hidesDestination'>) =>
   (error: unknown): never => {
     if (hidesDestination !== true || error instanceof RestoreRefused) throw error;
@@ -55,7 +56,7 @@ async function createBackup(
   context: CommandContext,
 ): Promise<{ backup: string }> {
   let savedParts = 0;
-  const report = (place: string, summary: string): void => {
+  const report = (place: string, { summary }: RequestedBackup): void => {
     savedParts += 1;
     const text = hidesDestination === true ? summary.replaceAll(place, 'the backup destination') : summary;
     context.progress(savedParts === 1 ? 50 : 99, text);
@@ -139,9 +140,17 @@ async function listBackups(parts: BackupParts, { site, store, databaseIds }: Sit
     return databases.listSnapshots(databases.select(databaseIds));
   };
   const [files, dumps] = await Promise.all([listFiles(), listDumps()]);
+  const listByDatabase = (isEmpty: boolean): Record<string, string[]> =>
+    Object.fromEntries(
+      databaseIds.map((id) => {
+        const named = [...nameDumps(dumps, id)].filter(([, snapshot]) => wasEmpty(snapshot, id) === isEmpty);
+        return [id, listNames(new Map(named))];
+      }),
+    );
   return {
     files: listNames(files),
-    databases: Object.fromEntries(databaseIds.map((id) => [id, listNames(nameDumps(dumps, id))])),
+    databases: listByDatabase(false),
+    emptyDatabases: listByDatabase(true),
     times,
   };
 }

@@ -10,9 +10,11 @@ import type { Storage } from '../../storage/compose-storage.js';
 import { backupCommands } from './backup-commands.js';
 import { type BackupDestination, composeBackups, findDestination } from './compose-backups.js';
 import { DatabaseBackups, type ServedService, listServedServices } from './database-backups.js';
+import { changeCredentials } from './destination/change-credentials.js';
 import { DestinationSwitch } from './destination/destination-switch.js';
 import { testDestination } from './destination/test-destination.js';
 import { runBackups } from './run-backups.js';
+import { restoreStepCommands } from './steps/restore-steps.js';
 import { StoreBackups } from './store-backups.js';
 import { verificationCommands } from './verification/verification-commands.js';
 
@@ -36,18 +38,27 @@ export function backupsFeature(context: FeatureContext, storage: Pick<Storage, '
     },
     retention: () => context.document()?.sections?.backupSchedule,
     databaseTransfers: databases.transfers,
+    stores: () => storage.listReady(),
+    rootOf: keptAt,
+    state: context.directory,
     clock,
     log,
   };
   const { to: ownPlace, passwordFile } = config.backup;
-  const clusterCommands: Pick<CommandHandlers, 'backup.test' | 'backup.run'> = {
+  const clusterCommands: Pick<CommandHandlers, 'backup.test' | 'backup.change-credentials' | 'backup.run'> = {
+    'backup.change-credentials': (change) => changeCredentials(change, { stateDir: config.stateDir, clock }),
     'backup.test': (test) => testDestination(test, { stateDir: config.stateDir, passwordFile, clock }),
     'backup.run': (payload, command) => runBackups(parts, payload, command),
   };
   return {
     start: { duringApply: () => loop.start() },
     stop: { loops: () => loop.stop().then(() => backups.current?.stop()) },
-    commands: backups.wrapCommands({ ...backupCommands(parts), ...verificationCommands(parts), ...clusterCommands }),
+    commands: backups.wrapCommands({
+      ...backupCommands(parts),
+      ...restoreStepCommands(parts),
+      ...verificationCommands(parts),
+      ...clusterCommands,
+    }),
     packages: ({ backupDestination }) => {
       const kind = (ownPlace ?? backupDestination?.location)?.kind;
       return {

@@ -1,3 +1,4 @@
+import { writeFile } from 'node:fs/promises';
 import type { Readable } from 'node:stream';
 import { z } from 'zod';
 import type { DatabaseServer, HostedDatabase, HostedDatabaseUser } from '#libs/contracts';
@@ -10,7 +11,7 @@ import { assertClientInstalled, isDatabaseEmpty } from '../../databases/transfer
 import { withDumpDirectory, writeDumpFile } from '../../databases/transfers/temporary-dumps.js';
 import { HOUR_MS } from '../../shared/time-limit.js';
 import { nameSnapshots } from './backup-names.js';
-import { type BackupOptions, NightlyBackups, type SavedBackup } from './nightly-backups.js';
+import { type BackupOptions, NightlyBackups, type RequestedBackup, type SavedBackup } from './nightly-backups.js';
 import { type BackupLabel, type Snapshot } from './snapshots.js';
 import { selectExpiredDumps } from './retention.js';
 import { objectListOf } from './saving/object-list.js';
@@ -18,6 +19,7 @@ import { dumpFileIn, type DumpPatience, type DumpsToSave, saveDumps } from './sa
 import type { BackupPart, SavedPart } from './verification/site-rotation.js';
 import { type FetchedDump, verifyDatabases } from './verification/verify-databases.js';
 
+const EMPTY_DUMP = 'DO 0;\n';
 const SNAPSHOT_MS = 4 * HOUR_MS;
 const NIGHTLY_PATIENCE: DumpPatience = { lockWaitSeconds: 600, stallMs: HOUR_MS };
 /** A node runs one requested backup or restore at a time, so other sites may be waiting. */
@@ -56,9 +58,12 @@ export const toServedService = ({ id, databases, users }: DatabaseServer, access
   access,
 });
 
-/** Lists the snapshots that have a dump of the database by their names, in the same order. */
+/** Lists the snapshots that have a dump of the database or found it empty, by their names, in the same order. */
 export const nameDumps = (snapshots: readonly Snapshot[], databaseId: string): Map<string, Snapshot> =>
-  nameSnapshots(snapshots.filter(({ databaseIds }) => databaseIds?.includes(databaseId)));
+  nameSnapshots(snapshots.filter((one) => one.databaseIds?.includes(databaseId) === true || wasEmpty(one, databaseId)));
+
+export const wasEmpty = ({ emptyDatabaseIds = [] }: Snapshot, databaseId: string): boolean =>
+  emptyDatabaseIds.includes(databaseId);
 
 /** Backs up dumps of the databases that this node serves. */
 export class DatabaseBackups extends NightlyBackups<ServedService> {
@@ -75,32 +80,41 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
     throw new DomainError('conflict', "This node does not serve the site's databases at the moment.");
   }
 
-  /** Backs up the selected databases now, and returns a summary. */
-  async backUpSelected(selection: ServedService, backupName: string, onDumped?: () => void): Promise<string> {
+  /** Backs up the selected databases now. */
+  async backUpSelected(selection: ServedService, backupName: string, onDumped?: () => void): Promise<RequestedBackup> {
     await this.prepareRepository(selection);
     const terms = { ...REQUEST_PATIENCE, onDumped };
     const { detail, isPartial, omissions = '' } = await this.saveDumps(selection, { backupName }, terms);
     if (isPartial) throw new DomainError('command-failed', detail);
-    return `${detail} ${omissions}`.trim();
+    return { summary: `${detail} ${omissions}`.trim(), isComplete: omissions === '' };
   }
 
-  /** Calls `use` with the path of each database's dump, by its name, and deletes the dumps afterwards. */
+  /**
+   * Calls `use` with the path of each database's dump, by its name, and deletes the dumps afterwards. A
+   * database in `sourceIds` is looked up by its former id, and left out if the backup does not have it.
+   */
   async fetchDumps(
     selection: ServedService,
     backupName: string,
     signal: AbortSignal,
     use: (paths: ReadonlyMap<string, string>) => Promise<void>,
+    sourceIds: Readonly<Record<string, string>> = {},
   ): Promise<void> {
     const { databasesDir } = this.options;
     const snapshots = await this.listSnapshots(selection);
     await withDumpDirectory(databasesDir, async (directory) => {
+      const paths = new Map<string, string>();
       for (const database of selection.databases) {
-        const snapshot = nameDumps(snapshots, database.id).get(backupName);
+        const sourceId = sourceIds[database.id] ?? database.id;
+        const snapshot = nameDumps(snapshots, sourceId).get(backupName);
+        if (snapshot === undefined && database.id in sourceIds) continue;
         if (snapshot === undefined)
           throw new DomainError('not-found', `The backup ${backupName} does not have the database ${database.name}.`);
-        await this.fetchDump(selection, snapshot, database, { directory, signal });
+        paths.set(database.name, dumpFileIn(directory, database));
+        if (wasEmpty(snapshot, sourceId)) await writeFile(dumpFileIn(directory, database), EMPTY_DUMP);
+        else await this.fetchDump(selection, snapshot, database, { directory, signal });
       }
-      await use(new Map(selection.databases.map((database) => [database.name, dumpFileIn(directory, database)])));
+      await use(paths);
     });
   }
 
@@ -191,18 +205,18 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
     // An external server can have a database of the same name that belongs to someone else.
     const ownedIds = await readOwnedIds(access);
     const databases = service.databases.filter(({ id }) => ownedIds.has(id));
-    const saveSnapshot = async (path: string, databaseIds: readonly string[], fileCount: number): Promise<void> => {
+    const saveSnapshot: DumpsToSave['saveSnapshot'] = async (contents, fileCount) => {
       const whole = { without: [], skipped: [], parentId: undefined, limitMs: SNAPSHOT_MS };
-      const { files, readErrors } = await restic.save(service.name, { ...whole, ...label, path, databaseIds });
+      const { files, readErrors } = await restic.save(service.name, { ...whole, ...label, ...contents });
       if (files !== fileCount || readErrors.size > 0) throw new Error('restic could not read all dumps');
-      await this.verifications.recordBackup(service.id, databaseIds, begunAt);
+      await this.verifications.recordBackup(service.id, contents.databaseIds, begunAt);
     };
-    const { count, bytes, failures, omissions, changes } = await withDumpDirectory(databasesDir, (directory) =>
+    const { count, bytes, failures, omissions } = await withDumpDirectory(databasesDir, (directory) =>
       saveDumps({ ...terms, access, databases, directory, saveSnapshot, clock, log }),
     );
     const summary = `Backed up ${count} database${count === 1 ? '' : 's'} (${Math.ceil(bytes / 1024 ** 2)} MiB) to ${restic.place}.`;
     return {
-      detail: [summary, ...failures, ...changes].join(' '),
+      detail: [summary, ...failures].join(' '),
       isPartial: failures.length > 0,
       omissions: omissions.join(' '),
     };

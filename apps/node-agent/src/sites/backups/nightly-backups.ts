@@ -30,6 +30,13 @@ export interface BackupSubject {
   readonly name: string;
 }
 
+/** A backup of one site that was made on request. */
+export interface RequestedBackup {
+  readonly summary: string;
+  /** False if something was left out, which the summary names. */
+  readonly isComplete: boolean;
+}
+
 export interface SavedBackup {
   /** A summary for the admin. */
   readonly detail: string;

@@ -44,7 +44,10 @@ const snapshots = z
   .nullable();
 const repositoryConfig = z.object({ id: z.hex().length(64) });
 
-export interface NewSnapshot extends Pick<Snapshot, 'path' | 'without' | 'backupName' | 'occasion' | 'databaseIds'> {
+export interface NewSnapshot extends Pick<
+  Snapshot,
+  'path' | 'without' | 'backupName' | 'occasion' | 'databaseIds' | 'emptyDatabaseIds'
+> {
   /** Where the store is mounted, if `path` has files of sites. restic cannot follow a link there. */
   readonly storeRoot?: string;
   /** Absolute paths of files to leave out. */

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { existsSync, readdirSync } from 'node:fs';
 import {
   chmod,
   chown,
@@ -175,6 +176,16 @@ describe.runIf(process.getuid?.() === 0)('restoring files', { timeout: 300_000 }
     expect(await rig.read('shop', messageOf('ada'))).toBe('saved');
     await expect(rig.read('shop', messageOf('bob'))).rejects.toThrow('ENOENT');
     expect(await rig.read('shop', 'html/index.html')).toBe('edited');
+  });
+
+  it('never puts restored messages where the programs of the site could read them', async () => {
+    await rm(`${home}/${messageOf('ada')}`);
+    const seen = new Set<string>();
+    const watch = setInterval(() => {
+      for (const name of readdirSync(home)) if (existsSync(`${home}/${name}/mail`)) seen.add(name);
+    }, 1);
+    await restoreDirectly({ replaces: 'pages-and-mail' }).finally(() => clearInterval(watch));
+    expect([[...seen], await rig.read('shop', messageOf('ada'))]).toEqual([[], 'saved']);
   });
 
   it('names a link exactly if restic has changed its target', async () => {

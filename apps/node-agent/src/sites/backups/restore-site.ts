@@ -8,7 +8,7 @@ import { asSiteUser, replacePages, type RunAsSite, statAsSite } from '../../shar
 import { fetchFiles, type SiteOnStore, syncStore } from './extraction/fetch-files.js';
 import { addMissingFiles, replacePaths } from './extraction/place-files.js';
 import { measurePaths, readOwners, type RepositoryReader, RestoreRefused } from './extraction/snapshot-entries.js';
-import { mergeRestoredMail } from './restore-mail.js';
+import { mergeRestoredMail, setMailAside } from './restore-mail.js';
 import { coversDirectory, type Snapshot } from './snapshots.js';
 
 export interface SiteRestore extends SiteOnStore {
@@ -50,7 +50,8 @@ export interface RestoredSite {
 }
 
 const NAMESAKE = 'Warning: these files belonged to an earlier site of the same name.';
-const INCOMPLETE = 'Warning: this backup lacks files of the site that could not be read. An earlier one may have them.';
+export const INCOMPLETE =
+  'Warning: this backup lacks files of the site that could not be read. An earlier one may have them.';
 
 /** Restores files of a site. Its current files are not touched until all restored ones are on the disk. */
 export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
@@ -75,12 +76,13 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
     const folder = `${home}/restored-${suffix}`;
     await wanted.beforeReplacing?.();
     await wanted.announce?.(folder);
+    const mail = replaces === 'nothing' || replaces === 'pages' ? null : await setMailAside(copy, uid);
     // rename(2) does not follow a link of that name. From here on, only the site's user touches the files.
     await rename(copy, folder);
     const placed =
       replaces === 'nothing'
         ? { folder, replaced: null, hasMail: false }
-        : await moveIntoPlace(wanted, folder, suffix).finally(() => removeCopy(uid, folder));
+        : await moveIntoPlace(wanted, folder, mail, suffix).finally(() => removeCopy(uid, folder));
     await syncStore(root);
     const warnings = [...(owner === uid ? [] : [NAMESAKE]), ...(incomplete.includes(site) ? [INCOMPLETE] : [])];
     return { at, ...placed, notes: [...warnings, ...notes] };
@@ -103,7 +105,7 @@ function listNeededPaths({ replaces, paths, mailboxes }: SiteRestore, home: stri
 }
 
 /** Continues the sentence "The backup has no". */
-function describeMissingPath(path: string): string {
+export function describeMissingPath(path: string): string {
   const lack = `file or directory "${path}".`;
   if (path.includes('\uFFFD')) return `${lack} A name that is not UTF-8 can be restored only with its directory.`;
   if (path.includes('\\')) return `${lack} Separate directories with "/".`;
@@ -114,6 +116,7 @@ function describeMissingPath(path: string): string {
 async function moveIntoPlace(
   { root, site, uid, replaces, paths }: SiteRestore,
   copy: string,
+  mail: string | null,
   suffix: string,
 ): Promise<Pick<RestoredSite, 'folder' | 'replaced' | 'hasMail'>> {
   // Ignore the quota, because the site holds both its current and its restored files for a while.
@@ -122,11 +125,11 @@ async function moveIntoPlace(
   const kept = `${home}/${paths === undefined ? 'html' : 'files'}-before-${suffix}`;
   if (paths === undefined) await movePagesIntoPlace(run, copy, home, kept);
   else if (replaces !== 'mail') await replacePaths(run, { copy, home, kept }, paths);
-  const hasMail = replaces !== 'pages' && (await mergeRestoredMail(run, copy, home));
+  if (mail !== null) await mergeRestoredMail(run, mail, home);
   if (replaces === 'home') await addMissingFiles(run, copy, home);
   // This succeeds only if nothing was replaced.
   await run('/usr/bin/rmdir', [kept]).catch(() => undefined);
-  return { folder: null, replaced: (await statAsSite(run, kept)) === null ? null : kept, hasMail };
+  return { folder: null, replaced: (await statAsSite(run, kept)) === null ? null : kept, hasMail: mail !== null };
 }
 
 export async function removeCopy(uid: number, path: string): Promise<void> {

@@ -8,7 +8,7 @@ import type { RestoredSite, SiteRestore } from './restore-site.js';
 export async function lendQuotaForCopies(
   state: StateDirectory,
   { uid, quotaBytes, quotaFiles }: StoreDirectory,
-  { folder, replaced }: RestoredSite,
+  { folder, replaced }: Pick<RestoredSite, 'folder' | 'replaced'>,
   now: Date,
 ): Promise<QuotaLoan[]> {
   if (quotaBytes === 0 && quotaFiles === 0) return [];
@@ -39,16 +39,21 @@ function describeFiles({ site, replaces, paths }: Described, { at, folder }: Res
 export function describeRestore(wanted: Described, restored: RestoredSite, loans: readonly QuotaLoan[]): string {
   const { root, mailboxes } = wanted;
   const { replaced, hasMail, notes } = restored;
-  const sentences = describeFiles(wanted, restored);
-  if (replaced !== null) sentences.push(`The previous files are in ${replaced}.`);
+  const sentences = [...describeFiles(wanted, restored), ...describeCopies(replaced, loans)];
   if (hasMail) {
     const target = mailboxes === undefined ? 'the mailboxes' : listBriefly(mailboxes, 'mailboxes');
     sentences.push(`Missing messages were returned to ${target}.`);
   }
-  if (loans[0] !== undefined) {
-    const mebibytes = Math.ceil(loans.reduce((sum, { bytes }) => sum + bytes, 0) / 1024 ** 2);
-    const until = formatLocalDay(new Date(loans[0].until));
-    sentences.push(`The site's quota is raised by ${mebibytes} MiB until ${until}: delete the extra copy by then.`);
-  }
   return [...sentences, ...notes].join(' ').replaceAll(`${root}/`, '/srv/www/');
+}
+
+export function describeCopies(replaced: string | null, loans: readonly QuotaLoan[]): string[] {
+  const sentences = replaced === null ? [] : [`The previous files are in ${replaced}.`];
+  if (loans[0] === undefined) return sentences;
+  const mebibytes = Math.ceil(loans.reduce((sum, { bytes }) => sum + bytes, 0) / 1024 ** 2);
+  const until = formatLocalDay(new Date(loans[0].until));
+  return [
+    ...sentences,
+    `The site's quota is raised by ${mebibytes} MiB until ${until}: delete the extra copy by then.`,
+  ];
 }

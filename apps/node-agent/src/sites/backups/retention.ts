@@ -49,5 +49,11 @@ export function selectExpiredDumps(
 ): Snapshot[] {
   const histories = new Map<string, Snapshot[]>(databaseIds.map((id) => [id, []]));
   for (const snapshot of snapshots) for (const id of snapshot.databaseIds ?? []) histories.get(id)?.push(snapshot);
-  return selectUnneeded(snapshots, histories.values(), retention);
+  // After the loss of a disk, all databases are empty. Those days must not make the real backups expire.
+  const hasDumps = ({ databaseIds: ids = [] }: Snapshot): boolean => ids.length > 0;
+  const withoutDumps = snapshots.filter((snapshot) => !hasDumps(snapshot));
+  return [
+    ...selectUnneeded(snapshots.filter(hasDumps), histories.values(), retention),
+    ...selectUnneeded(withoutDumps, [], retention),
+  ];
 }

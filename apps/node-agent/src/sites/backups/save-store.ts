@@ -6,11 +6,14 @@ import { errorOutputOf } from '#libs/host';
 import { RECOVERED } from '#libs/storage';
 import type { Clock } from '../../shared/clock.js';
 import { SCRATCH } from './extraction/scratch.js';
+import { SWITCHES } from './steps/file-switch.js';
 import type { Restic, SavedFiles } from './restic.js';
 import { MAX_SKIPPED_FILES, scanStore, type ScannedDirectory } from './scan-store.js';
 import { type BackupLabel, coversDirectory, type Snapshot } from './snapshots.js';
 import { HOUR_MS, isTimeout, withTimeLimit } from '../../shared/time-limit.js';
 
+/** Restores keep their files in these directories of a store. */
+const WORK_DIRECTORIES = [SCRATCH, SWITCHES];
 const GIB = 1024 ** 3;
 /** Each restic run costs about a second, so sites below this size share one snapshot. */
 const OWN_SNAPSHOT_BYTES = GIB;
@@ -57,7 +60,7 @@ export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
       backupName,
       occasion,
       without: [...separate.map(({ name }) => name), ...lostNames],
-      skipped: [Buffer.from(`${root}/${SCRATCH}`)],
+      skipped: WORK_DIRECTORIES.map((name) => Buffer.from(`${root}/${name}`)),
       parentId: earlier.find(({ path }) => path === root)?.id,
       limitMs: timeLimitFor(scanned.filter((directory) => !needsOwnSnapshot(directory))),
     });
@@ -72,7 +75,7 @@ export async function saveStore(wanted: StoreToSave): Promise<SavedStore> {
   let failuresInARow = 0;
   for (const directory of separate.toSorted((one, other) => one.readBytes - other.readBytes)) {
     const { name } = directory;
-    if (name === SCRATCH || lostNames.includes(name)) continue;
+    if (WORK_DIRECTORIES.includes(name) || lostNames.includes(name)) continue;
     if (directory.hasTooManyHoles) {
       failures.push({ name, reason: TOO_MANY_HOLES });
       continue;

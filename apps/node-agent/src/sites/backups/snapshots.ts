@@ -21,6 +21,8 @@ export interface Snapshot {
   readonly incomplete?: readonly string[];
   /** The databases whose dumps the snapshot has. */
   readonly databaseIds?: readonly string[];
+  /** The databases that were empty. Releases before 0.5 did not record them. */
+  readonly emptyDatabaseIds?: readonly string[];
 }
 
 export type BackupLabel = Pick<Snapshot, 'backupName' | 'occasion'>;

@@ -1,23 +1,32 @@
 import { join } from 'node:path';
-import type { BackupDirectory, CommandPayload, KeptStore, StoreDirectory } from '#libs/contracts';
+import type { BackupDirectory, CommandPayload, KeptStore, RestoreStep, StoreDirectory } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { Mutex } from '../../shared/mutex.js';
+import { lendQuota } from '../../storage/quota-loans.js';
 import { nameSnapshots } from './backup-names.js';
 import { browseDirectory } from './extraction/browse-directory.js';
 import { removeAbandonedScratch } from './extraction/scratch.js';
 import { RestoreRefused } from './extraction/snapshot-entries.js';
-import { type BackupConsent, type BackupOptions, NightlyBackups, type SavedBackup } from './nightly-backups.js';
+import {
+  type BackupConsent,
+  type BackupOptions,
+  NightlyBackups,
+  type RequestedBackup,
+  type SavedBackup,
+} from './nightly-backups.js';
 import { describeRestore, lendQuotaForCopies } from './restored-copies.js';
 import { restoreSite, type SiteRestore } from './restore-site.js';
 import { refuseRecreatedStore, saveSite, saveStore, type SavedStore } from './save-store.js';
 import { SiteSnapshots } from './site-snapshots.js';
 import { type BackupLabel, coversAllOf, type Snapshot } from './snapshots.js';
+import { removeAbandonedSwitches } from './steps/file-switch.js';
+import { stageFiles } from './steps/stage-files.js';
 import { selectExpired } from './retention.js';
 import { UnfinishedRestores } from './unfinished-restores.js';
 import type { BackupPart, SavedPart } from './verification/site-rotation.js';
 import { verifyFiles } from './verification/verify-files.js';
 
-type Store = Pick<KeptStore, 'id' | 'name' | 'folders'>;
+type Store = Pick<KeptStore, 'id' | 'name' | 'folders' | 'purged'>;
 
 export interface StoreBackupsOptions extends BackupOptions {
   /** Returns the stores that this node hosts and that are ready. */
@@ -55,8 +64,8 @@ export class StoreBackups extends NightlyBackups<Store> {
     return page;
   }
 
-  /** Backs up one site now, and returns a summary. */
-  async backUpSite(storeName: string, site: string, backupName: string): Promise<string> {
+  /** Backs up one site now. */
+  async backUpSite(storeName: string, site: string, backupName: string): Promise<RequestedBackup> {
     const { restic, clock } = this.options;
     const { store, root } = this.findSite(storeName, site);
     await this.prepareRepository(store);
@@ -64,7 +73,17 @@ export class StoreBackups extends NightlyBackups<Store> {
     const saved = await saveSite({ restic, clock, store, root, site, backupName });
     if (saved.readErrors.size > 0) throw new DomainError('command-failed', this.describe(saved));
     await this.verifications.recordBackup(store.id, [site], begunAt);
-    return this.describe(saved);
+    return { summary: this.describe(saved), isComplete: saved.skipped.length === 0 };
+  }
+
+  async stageFiles(store: string, step: RestoreStep): Promise<string[]> {
+    const { root, directory } = this.findSite(store, step.site);
+    const snapshot = await this.findSnapshot(store, step.site, step.backup);
+    const { restic, folder, clock } = this.options;
+    const source = { restic, repository: store, snapshotId: snapshot.id };
+    return stageFiles(source, snapshot, { root, site: step.site, uid: directory.uid }, step, (path, size) =>
+      lendQuota(folder, directory.uid, path, clock.now(), size),
+    );
   }
 
   /** Replaces files of the site, adds its lost mail, or both, and returns a summary. */
@@ -83,9 +102,12 @@ export class StoreBackups extends NightlyBackups<Store> {
   }
 
   protected override async removeLeftovers(): Promise<void> {
-    const names = this.options.stores().map(({ name }) => name);
-    await this.unfinished.removeAbandoned(names);
-    for (const name of names) await removeAbandonedScratch(this.options.rootOf(name));
+    const { stores, rootOf, clock } = this.options;
+    await this.unfinished.removeAbandoned(stores().map(({ name }) => name));
+    for (const store of stores()) {
+      await removeAbandonedScratch(rootOf(store.name));
+      await removeAbandonedSwitches(rootOf(store.name), clock.now(), store);
+    }
   }
 
   protected async save(store: Store, label: BackupLabel, { resume }: BackupConsent): Promise<SavedBackup> {

@@ -24,7 +24,11 @@ describe.skipIf(process.getuid?.() !== 0)(ScriptCaches.name, () => {
       for (let index = 0; index < count; index++) writeFileSync(`${directory}/${user}/key/fpm/${index}`, '');
     }
     return new ScriptCaches({
-      port: { processesOf: () => Promise.resolve([]), readLog: () => Promise.resolve({ text: '', size: 0 }) },
+      port: {
+        killAllOf: () => Promise.resolve(),
+        processesOf: () => Promise.resolve([]),
+        readLog: () => Promise.resolve({ text: '', size: 0 }),
+      },
       commands: new SpawnRunner(),
       directory,
       logDirectory: directory,

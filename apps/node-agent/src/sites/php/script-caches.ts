@@ -1,10 +1,13 @@
 import { lstat, readdir, statfs } from 'node:fs/promises';
 import type { ServedSite } from '#libs/contracts';
+import { groupBy } from '#libs/domain';
 import { messageOf } from '#libs/errors';
 import type { CommandRunner, SitePort } from '#libs/host';
 import type { Log } from '../../shared/log.js';
+import { measureDeletedFiles } from './deleted-files.js';
 
 const MEGABYTE = 1024 * 1024;
+const SITE_MEGABYTES = 512;
 /** The caches of all sites together may have this share of their disk's space, and of its inodes. */
 const DISK_SHARE = 0.1;
 /** While less than this share of the disk is free, the caches give way. */
@@ -16,7 +19,7 @@ const COMMAND_MS = 120_000;
 const CRASH = /WARNING: \[pool \S+\] child \d+ exited on signal (4|6|7|11) /;
 
 export interface ScriptCachesOptions {
-  readonly port: Pick<SitePort, 'processesOf' | 'readLog'>;
+  readonly port: Pick<SitePort, 'processesOf' | 'readLog' | 'killAllOf'>;
   readonly commands: CommandRunner;
   /** Has a directory for each site, in which the entry program of the sandboxes creates the caches. */
   readonly directory: string;
@@ -45,8 +48,14 @@ export class ScriptCaches {
   private readonly sizes = new Map<string, CacheSize>();
   private readonly logBytes = new Map<string, number>();
   private unmeasured: string[] = [];
+  private expectsDeletedFiles = false;
 
   constructor(private readonly options: ScriptCachesOptions) {}
+
+  /** Makes the next round also search for deleted files, which is too slow to do every time. */
+  expectDeletedFiles(): void {
+    this.expectsDeletedFiles = true;
+  }
 
   async trim(served: readonly ServedSite[]): Promise<void> {
     const { port, directory } = this.options;
@@ -55,13 +64,26 @@ export class ScriptCaches {
     for (const user of present) if (!uids.has(user)) await this.attempt(user, () => this.remove(user));
     const users = present.filter((user) => uids.has(user));
     if (users.length === 0) return;
-    const running = new Set((await port.processesOf(new Set(uids.values()))).map(({ uid }) => uid));
-    const active = new Set(users.filter((user) => running.has(uids.get(user) ?? 0)));
+    const running = groupBy(await port.processesOf(new Set(uids.values())), ({ uid }) => String(uid));
+    const active = new Set(users.filter((user) => running.has(String(uids.get(user)))));
     if (this.unmeasured.length === 0) this.unmeasured = users.filter((user) => !active.has(user));
     for (const user of new Set([...this.unmeasured.splice(0, IDLE_SITES_PER_ROUND), ...active]))
       await this.attempt(user, () => this.trimSite(user, active.has(user)));
     await this.makeRoom('bytes');
     await this.makeRoom('files');
+    if (!this.expectsDeletedFiles) return;
+    this.expectsDeletedFiles = false;
+    for (const [user, uid] of uids)
+      await this.endIfHoarding(user, uid, running.get(String(uid))?.map(({ pid }) => pid) ?? []);
+  }
+
+  /** Emptying a cache frees nothing while the site keeps the files open. */
+  private async endIfHoarding(user: string, uid: number, pids: readonly number[]): Promise<void> {
+    const { port, log, siteMegabytes = SITE_MEGABYTES } = this.options;
+    const bytes = await measureDeletedFiles(pids);
+    if (bytes <= siteMegabytes * MEGABYTE) return;
+    log.warn("killed the processes of a site that kept deleted files on the node's disk", { site: user, bytes });
+    await port.killAllOf(new Set([uid]));
   }
 
   /** Logs a failure, so that one site's cache does not keep the others from being trimmed. Returns true on success. */
@@ -76,7 +98,7 @@ export class ScriptCaches {
   }
 
   private async trimSite(user: string, isActive: boolean): Promise<void> {
-    const { siteMegabytes = 512, siteFiles = 200_000 } = this.options;
+    const { siteMegabytes = SITE_MEGABYTES, siteFiles = 200_000 } = this.options;
     // A damaged cache would crash every later worker too.
     if (await this.hasCrashed(user)) await this.remove(user);
     const size = await this.removeOutdatedAndMeasure(user).catch(async (error: unknown) => {

@@ -9,8 +9,7 @@ export const siteBackups = {
       failed: '(the last test restore failed)',
     },
     title: 'Backups',
-    about:
-      'A backup has the site’s files, mail and databases. Empty databases are skipped. Make one before a risky change, such as an update.',
+    about: 'A backup has the site’s files, mail and databases. Make one before a risky change, such as an update.',
     listing: 'Reading the list of backups…',
     path: 'Path',
     pathHelp: 'Instead of selecting a file, you can enter its path, such as html/css/style.css.',
@@ -33,7 +32,15 @@ export const siteBackups = {
     restore: 'Restore',
     restoreTitle: (site: string, backup: string) => `Restore ${site} from ${backup}?`,
     restoreWhy:
-      'The chosen parts are replaced, and the site may show errors meanwhile. The result says where their current contents are kept.',
+      'The site is stopped while the chosen parts are replaced. They are backed up first, so you can undo this.',
+    settings: 'Settings and cron jobs',
+    settingsHelp: 'Such as the document root, PHP settings and redirects. Current passwords stay.',
+    plan: 'What will change',
+    planning: 'Comparing the site with the backup…',
+    undoLast: 'Undo the last restore',
+    undo: 'Undo',
+    undoTitle: (site: string) => `Undo the last restore of ${site}?`,
+    undoWhy: 'The restored parts return to how they were just before it. Their current contents are backed up first.',
     browse: 'Browse',
     browseTitle: (backup: string) => `Files and mailboxes in ${backup}`,
     browseWhy:

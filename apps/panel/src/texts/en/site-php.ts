@@ -51,6 +51,9 @@ export const sitePhp = {
     },
     perNode: 'Limits apply on each app server separately, except those on databases.',
     noLimit: 'No limit',
+    directSmtp: 'Direct connections to port 25',
+    directSmtpHelp: 'The site can then send any amount of mail as any sender. Allow this only if you trust its code.',
+    notLimited: 'Allowed',
     reached: {
       memoryMegabytes: 'A process was killed at the memory limit',
       cpuPercent: 'The site was slowed down at the CPU limit',

@@ -19,6 +19,7 @@ interface PartOptions extends ChangeOptions {
 }
 
 interface RestoreOptions extends PartOptions, Pick<Schemas['RestoreSiteBackup'], 'mail' | 'zones' | 'discardDamaged'> {
+  readonly settings: boolean;
   readonly onlyPath?: string[];
   readonly onlyDatabase?: string[];
   readonly onlyMailbox?: string[];
@@ -52,8 +53,10 @@ const withPartOptions = (command: Command): Command =>
     .option('--no-databases', "leave out the site's databases");
 
 function chooseParts({ files, databases }: PartOptions): Schemas['SitePartsChoice'] {
-  if (databases === undefined) return { files };
-  return { files, databases: databases === false ? [] : databases.split(',').map((name) => name.trim()) };
+  // A restore leaves out the files of a backup without them, unless it is asked for them.
+  const chosenFiles = files ? {} : { files };
+  if (databases === undefined) return chosenFiles;
+  return { ...chosenFiles, databases: databases === false ? [] : databases.split(',').map((name) => name.trim()) };
 }
 
 function chooseRestoredParts(options: RestoreOptions): Omit<Schemas['RestoreSiteBackup'], 'backup'> {
@@ -79,7 +82,7 @@ async function findParams(session: Session, site: string): Promise<SiteParams> {
   return { path: { id: (await siteOf(session, site)).body.id }, header: idempotent() };
 }
 
-/** Adds `backups list | files | create | restore`. */
+/** Adds `backups list | files | create | restore | undo`. */
 export function addSiteBackupVerbs(backups: Command, sessionOf: SessionOf): void {
   backups
     .command('list <site>')
@@ -106,10 +109,11 @@ export function addSiteBackupVerbs(backups: Command, sessionOf: SessionOf): void
       await reportChange(session, unwrap(await session.api.POST('/api/v1/sites/{id}/backups', request)).body, options);
     });
   asChange(withPartOptions(backups.command('restore <site> <backup>')))
-    .description("replace a site's pages and databases with those of a backup; the current ones are kept")
+    .description("replace a site's files, databases and settings with those of a backup")
     .addOption(onlyOption('--only-path <path>', 'this file or directory, such as html/index.php'))
     .addOption(onlyOption('--only-database <name>', 'this database'))
     .addOption(onlyOption('--only-mailbox <address>', 'this mailbox and its deleted messages'))
+    .option('--no-settings', 'keep the current settings, cron jobs and redirects')
     .option('--mail', 'also bring back deleted messages, forwarders, and mailboxes with their former passwords')
     .option('--zones', 'also give the DNS zones the records that they had')
     .option('--discard-damaged', 'replace a database even if its current contents cannot be dumped first')
@@ -117,8 +121,26 @@ export function addSiteBackupVerbs(backups: Command, sessionOf: SessionOf): void
       const { mail = false, zones = false, discardDamaged = false } = options;
       const session = sessionOf(command);
       const params = { ...(await findParams(session, site)), query: changeQuery(options) };
-      const request = { params, body: { ...chooseRestoredParts(options), backup, mail, zones, discardDamaged } };
+      const request = {
+        params,
+        body: {
+          ...chooseRestoredParts(options),
+          backup,
+          mail,
+          zones,
+          discardDamaged,
+          ...(!options.settings && { settings: false }),
+        },
+      };
       const answer = await session.api.POST('/api/v1/sites/{id}/backups/restore', request);
+      await reportChange(session, unwrap(answer).body, options);
+    });
+  asChange(backups.command('undo <site>'))
+    .description('give a site back what its last restore replaced')
+    .action(async (site: string, options: ChangeOptions, command: Command) => {
+      const session = sessionOf(command);
+      const params = { ...(await findParams(session, site)), query: changeQuery(options) };
+      const answer = await session.api.POST('/api/v1/sites/{id}/backups/undo', { params });
       await reportChange(session, unwrap(answer).body, options);
     });
 }

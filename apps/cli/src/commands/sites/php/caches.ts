@@ -8,7 +8,7 @@ import { siteOf } from '../lookup/find-site.js';
 
 const COMMANDS = [
   ['purge-cache', 'remove the cached pages of sites from all app servers'],
-  ['restart-php', "restart sites' PHP, discard their compiled scripts, and purge their page caches"],
+  ['restart-php', "restart sites' PHP, end their other processes, and purge their caches"],
 ] as const;
 
 const TOO_MANY_REQUESTS = 429;

@@ -25,6 +25,7 @@ export interface PhpOptions {
   readonly maxProcesses?: number;
   readonly maxWorkers?: number;
   readonly maxMails?: number;
+  readonly directSmtp?: boolean;
   readonly maxDatabases?: number;
   readonly maxDatabaseConnections?: number;
 }
@@ -65,6 +66,8 @@ export const withPhpFlags = (command: Command): Command =>
     .option('--max-processes <count>', 'processes on each node', wholeNumber)
     .option('--max-workers <count>', 'simultaneous PHP requests on each node', wholeNumber)
     .option('--max-mails <count>', 'mail recipients per hour on each node', wholeNumber)
+    .option('--direct-smtp', 'let the site connect to port 25 of any server, past its mail limit')
+    .option('--no-direct-smtp', "redirect the site's connections to port 25 to the cluster's mail (the default)")
     .option('--max-databases <size>', 'total quota up to which the owner may add databases; 0 is no limit', megabytes)
     .option('--max-database-connections <count>', "connections of all the site's database users", wholeNumber);
 
@@ -77,11 +80,15 @@ function groupOf(name: string, values: Record<string, unknown>): object {
 
 export function phpSpecOf(
   options: PhpOptions,
-): Pick<Schemas['SiteSpecPatch'], 'documentRoot' | 'usesApache' | 'cachesLinks' | 'phpSettings' | 'limits'> {
-  const { documentRoot, apache, phpLinkCache } = options;
+): Pick<
+  Schemas['SiteSpecPatch'],
+  'documentRoot' | 'usesApache' | 'cachesLinks' | 'allowsDirectSmtp' | 'phpSettings' | 'limits'
+> {
+  const { documentRoot, apache, phpLinkCache, directSmtp } = options;
   return {
     ...(apache === undefined ? {} : { usesApache: apache }),
     ...(phpLinkCache === undefined ? {} : { cachesLinks: phpLinkCache }),
+    ...(directSmtp === undefined ? {} : { allowsDirectSmtp: directSmtp }),
     ...(documentRoot === undefined ? {} : { documentRoot: documentRoot.replace(/^\.$|(?<=.)\/$/, '') }),
     ...groupOf('phpSettings', {
       version: options.phpVersion,

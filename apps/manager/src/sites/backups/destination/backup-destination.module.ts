@@ -10,6 +10,7 @@ import { OutboxModule } from '../../../fleet/commands/outbox.module.js';
 import { ReportsModule } from '../../../fleet/node-reports/reports.module.js';
 import { DatabaseModule } from '../../../platform/database/database.module.js';
 import { SecretsModule } from '../../../platform/secrets/secrets.module.js';
+import { AlarmsModule } from '../../../records/alarms/alarms.module.js';
 import { AuditModule } from '../../../records/audit/audit.module.js';
 import { EventsModule } from '../../../records/events/events.module.js';
 import { ManagerBackupsModule } from '../manager/manager-backups.module.js';
@@ -17,6 +18,8 @@ import { BackupDestinationController } from './backup-destination.controller.js'
 import { BackupCoverage } from './backup-coverage.js';
 import { BackupDestinations } from './backup-destinations.service.js';
 import { BackupRuns } from './backup-runs.js';
+import { CredentialRotation } from './credential-rotation.js';
+import { CredentialWatch } from './credential-watch.js';
 import { DestinationTests } from './destination-tests.js';
 import { RecoveryKits } from './recovery-kits.js';
 import { readDestinationSections } from './destination-sections.js';
@@ -33,13 +36,22 @@ const STEP = { command: 'update the backup destination', reason: 'it has changed
     ReportsModule,
     DatabaseModule,
     SecretsModule,
+    AlarmsModule,
     AuditModule,
     EventsModule,
     MachineStatesModule,
     TypeOrmModule.forFeature([BackupDestinationEntity]),
   ],
   controllers: [BackupDestinationController],
-  providers: [BackupCoverage, BackupDestinations, BackupRuns, DestinationTests, RecoveryKits],
+  providers: [
+    BackupCoverage,
+    BackupDestinations,
+    BackupRuns,
+    CredentialRotation,
+    CredentialWatch,
+    DestinationTests,
+    RecoveryKits,
+  ],
   exports: [BackupCoverage],
 })
 export class BackupDestinationModule {

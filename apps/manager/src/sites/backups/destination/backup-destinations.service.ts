@@ -57,7 +57,7 @@ export class BackupDestinations {
   async test(actor: Actor, input: SetBackupDestination): Promise<DestinationTestView> {
     const { row, location } = await this.prepare(input);
     const markerId = isSamePlace(row, location) ? row.markerId : null;
-    const { testers, warnings, skipped } = await this.tests.run(actor, { location, markerId, password: row.password });
+    const { testers, warnings, skipped } = await this.tests.run(actor, { location, markerId, ...passwordsOf(row) });
     const entry = { actor, action: 'backup-destination.test', subject: subjectOf(row), result: 'succeeded' };
     const after = { place: formatBackupLocation(location) };
     await this.transactor.run((tx) => this.audit.append(tx, { ...entry, before: null, after, operationId: null }));
@@ -68,7 +68,7 @@ export class BackupDestinations {
   async enable(request: Request, input: SetBackupDestination): Promise<ChangeResult<Row>> {
     const { actor } = request;
     const { row, ...chosen } = await this.prepare(input, request);
-    const wanted = { ...chosen, password: row.password, markerId: null };
+    const wanted = { ...chosen, ...passwordsOf(row), markerId: null };
     const tested = request.dryRun ? { ...wanted, warnings: [], testers: [] } : await this.tests.run(actor, wanted);
     const { location } = tested;
     const place = formatBackupLocation(location);
@@ -109,6 +109,7 @@ export class BackupDestinations {
         const outdatesKit = !isDeepStrictEqual(location, row.location);
         isChanged = outdatesKit || markerId !== row.markerId || isEnabled !== row.isEnabled;
         if (outdatesKit) row.kitDownloadedAt = null;
+        if (location !== null && !isSamePlace(row, location)) row.formerCredentials = null;
         const object = await tx.save(Object.assign(row, fields));
         return { subject: subjectOf(row), before, after: describeDestination(object), object };
       },
@@ -152,6 +153,11 @@ export class BackupDestinations {
 }
 
 const generatePassword = (): string => randomBytes(32).toString('base64url');
+
+const passwordsOf = ({ password, formerPasswords }: Row): Pick<Row, 'password' | 'formerPasswords'> => ({
+  password,
+  formerPasswords,
+});
 
 const isSamePlace = (row: Row, location: BackupLocation): boolean =>
   describeDestination(row).place === formatBackupLocation(location);

@@ -5,7 +5,7 @@ import { MachineQuestions } from '../../../fleet/commands/machine-questions.js';
 import { type ReportingNode, Reports } from '../../../fleet/node-reports/reports.js';
 import type { Actor } from '../../../platform/actor/actor.js';
 import { Transactor } from '../../../platform/database/transactor.js';
-import { knowsDestination, mayHostData, readRepositories } from './repositories.js';
+import { canChangeCredentials, knowsDestination, mayHostData, readRepositories } from './repositories.js';
 
 /** Longer than the node's own limit, so that the node's reason arrives. */
 const PATIENCE_MS = 200_000;
@@ -46,7 +46,7 @@ export class DestinationTests {
   }
 
   /** The nodes take turns, and each must find the marker and the host key that the first one found. */
-  private async testOnNodes(actor: Actor, candidate: Candidate): Promise<Tested> {
+  private async testOnNodes(actor: Actor, { formerPasswords, ...candidate }: Candidate): Promise<Tested> {
     const all = await readRepositories(this.transactor.reader);
     const nodes = (await this.reports.readAll()).filter((node) => isManager(node) || mayHostData(node, all));
     const testers = selectTesters(nodes);
@@ -56,7 +56,8 @@ export class DestinationTests {
     let { location, markerId } = candidate;
     for (const node of testers) {
       const repositories = all.filter(({ nodeIds }) => nodeIds.includes(node.id)).map(({ name }) => name);
-      const result = await this.testOnNode(actor, node, { ...candidate, location, markerId, repositories });
+      const formers = canChangeCredentials(node) ? { formerPasswords } : {};
+      const result = await this.testOnNode(actor, node, { ...candidate, ...formers, location, markerId, repositories });
       markerId ??= result.markerId;
       if (location.kind === 'sftp' && result.knownHosts !== undefined)
         location = { knownHosts: result.knownHosts, ...location };

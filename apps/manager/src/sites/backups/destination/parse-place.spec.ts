@@ -28,6 +28,8 @@ describe(parsePlace.name, () => {
     ['/srv/./stores//main/x', 'is on a store'],
     ['sftp:u@nas:backups', 'needs an absolute directory'],
     ['sftp://u@nas/~/backups', 'needs the full path'],
+    ['sftp://u@nas:23/./backups', 'needs the full path'],
+    ['u@nas:/./backups', 'needs the full path'],
     ['sftp://u:hunter2@nas/srv', 'must not contain a password'],
     ['sftp://-oProxyCommand=x@nas/srv', 'no valid user'],
     ['s3://bucket/prefix', "lacks the provider's host"],

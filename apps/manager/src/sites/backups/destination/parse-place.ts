@@ -6,6 +6,8 @@ import { invalidInput } from '../../../platform/http/problems/validation.pipe.js
 export type Place = BackupPlace | { readonly kind: 's3'; readonly url: string };
 
 const S3_FORM = 's3:https://host/bucket/prefix';
+const NEEDS_FULL_PATH =
+  'needs the full path of a directory on the host, such as /home/backups on a Hetzner Storage Box';
 /** `user@host:/directory`, as scp and restic write it. */
 const SCP_FORM = /^(?:sftp:)?([^@/:]+@(?:\[[^\]]+\]|[^:/]+)):(.*)$/i;
 /** Providers show a bucket as a part of the host name, but restic takes it from the path. */
@@ -49,9 +51,11 @@ function parseSftp(text: string): Place {
   if (/^sftp:\/\/[^/@]*:.*@/.test(text))
     throw new Error("must not contain a password: nodes log in with the cluster's SSH key");
   if (/[?#]/.test(text)) throw new Error('must not contain ? or #');
+  // rsync and Borg read such a path as relative to the home directory, and dropping the dot would make it absolute.
+  if (/^sftp:\/\/[^/]*\/+\.(\/|$)/.test(text)) throw new Error(NEEDS_FULL_PATH);
   const place = parseBackupPlace(text);
   const path = tidyPath(place.path);
-  if (path === '' || path.startsWith('/~')) throw new Error('needs the full path of a directory on the host');
+  if (path === '' || path.startsWith('/~')) throw new Error(NEEDS_FULL_PATH);
   if (place.kind === 'sftp' && place.port === 0) throw new Error('has an invalid port');
   return { ...place, path };
 }

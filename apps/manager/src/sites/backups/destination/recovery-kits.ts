@@ -2,7 +2,11 @@ import { Injectable } from '@nestjs/common';
 import { formatBackupLocation, type RecoveryKit } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { ChangesService } from '../../../changes/changes.service.js';
-import { BackupDestinationEntity, decryptDestination } from '../../../fleet/backups/backup-destination.entity.js';
+import {
+  BackupDestinationEntity,
+  decryptDestination,
+  decryptFormerPasswords,
+} from '../../../fleet/backups/backup-destination.entity.js';
 import { readCluster } from '../../../fleet/cluster/read-cluster.js';
 import type { Actor } from '../../../platform/actor/actor.js';
 import { Clock } from '../../../platform/config/clock.js';
@@ -44,6 +48,7 @@ export class RecoveryKits {
           clusterName: cluster.name,
           createdAt: now.toISOString(),
           ...(await decryptDestination({ location, password, managerPassword }, this.cipher)),
+          formerPasswords: await decryptFormerPasswords(row, this.cipher),
         };
         // Plain SQL keeps the revision, because the setting has not changed.
         await tx.query('UPDATE backup_destination SET kit_downloaded_at = $1', [now]);

@@ -1,4 +1,5 @@
 import type { EntityManager } from 'typeorm';
+import { messagesVersionOf } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { nodeIdsOf, readDatabaseServices } from '../../../databases/model/database-service.entity.js';
 import { type ReportingNode, supportsSection } from '../../../fleet/node-reports/reports.js';
@@ -32,3 +33,6 @@ export const mayHostData = (
 ): boolean => roles.includes('storage') || repositories.some(({ nodeIds }) => nodeIds.includes(id));
 
 export const knowsDestination = (node: ReportingNode): boolean => supportsSection(node, 'backupDestination');
+
+export const canChangeCredentials = ({ report }: ReportingNode): boolean =>
+  messagesVersionOf(report?.agentVersion) >= 5;

@@ -40,7 +40,11 @@ const MISTAKES: readonly (readonly [BackupLocation['kind'] | 'any', RegExp, stri
     /permission denied/i,
     'is not writable. Check its owner, and give the path as an SFTP client shows it: many NAS hide the first part',
   ],
-  ['sftp', /SSH_FX_FAILURE/, 'cannot be written to. It is probably full or read-only'],
+  [
+    'sftp',
+    /SSH_FX_FAILURE/,
+    'cannot be written to. It is probably full or read-only, or its path is not the full one: on a Hetzner Storage Box, that begins with /home',
+  ],
   ['s3', /HTTP response to HTTPS client/, 'does not use TLS. Check the port, or write s3:http://'],
   [
     's3',

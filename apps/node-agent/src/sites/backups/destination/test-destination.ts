@@ -12,6 +12,7 @@ import { withTimeLimit } from '../../../shared/time-limit.js';
 import { examineDirectory } from './examine-directory.js';
 import { explainTestFailure } from './explain-test-failure.js';
 import { withFormerPassword } from './former-password.js';
+import { PasswordChange } from './password-change.js';
 
 const LIMIT_MS = 180_000;
 /** A host that drops all packets should not keep the admin waiting for the whole limit. */
@@ -29,7 +30,7 @@ interface TestingNode {
   readonly clock: Clock;
 }
 
-/** Checks that this node can write, read and delete at a destination. It changes only the marker repository. */
+/** Checks that this node can write, read, rename and delete at a destination. It changes no backup. */
 export async function testDestination(test: DestinationTest, node: TestingNode): Promise<DestinationTestResult> {
   // A directory of its own has no host key from an earlier test.
   const directory = await mkdtemp(`${node.stateDir}/destination-test-`);
@@ -53,7 +54,7 @@ class Trial {
   constructor(
     private readonly test: DestinationTest,
     private readonly node: TestingNode,
-    directory: string,
+    private readonly directory: string,
     timeLimit: AbortSignal,
   ) {
     const access = { to: test.location, password: test.password };
@@ -84,10 +85,27 @@ class Trial {
     try {
       const warnings =
         location.kind === 'folder' ? await examineDirectory(location.path, this.node.stateDir, this.signal) : [];
-      return { warnings, foundId: await this.findMarker() };
+      const foundId = await this.findMarker().catch(async (error: unknown) => {
+        clearTimeout(timer);
+        if (resticFaultOf(error) !== 'password' || !(await this.replaceFormerPassword())) throw error;
+        return this.readId(MARKER_REPOSITORY);
+      });
+      return { warnings, foundId };
     } finally {
       clearTimeout(timer);
     }
+  }
+
+  /** A disk that was not mounted while the cluster's password changed still has a former one. */
+  private async replaceFormerPassword(): Promise<boolean> {
+    const { location, password: next, formerPasswords = [], repositories } = this.test;
+    for (const old of formerPasswords.toReversed()) {
+      const change = new PasswordChange({ location, old, next, repositories }, this.directory, this.signal);
+      if (!(await change.opensMarker())) continue;
+      for (const step of ['add', 'remove'] as const) await change.run(step);
+      return true;
+    }
+    return false;
   }
 
   private findMarker(retries = MAX_RETRIES): Promise<string | null> {
@@ -131,7 +149,20 @@ class Trial {
     if (snapshotId === undefined) throw new Error('restic did not report what it saved');
     if ((await run(['dump', '--no-lock', snapshotId, '/sample'])) !== sample)
       throw new DomainError('conflict', `${this.program.place} returned other data than was written.`);
+    await this.renameSnapshot(await run(['list', 'snapshots', '--no-lock']));
     await run(['forget', '--quiet', '--prune', snapshotId]);
+  }
+
+  /** A repair renames files, which restic itself never does. */
+  private async renameSnapshot(listedIds: string): Promise<void> {
+    const [file, aside] = [`snapshots/${listedIds.split('\n')[0]}`, 'renamed-snapshot'];
+    try {
+      await this.program.renameFile(MARKER_REPOSITORY, file, aside, this.signal);
+      await this.program.renameFile(MARKER_REPOSITORY, aside, file, this.signal);
+    } catch (cause) {
+      const message = `${this.program.place} does not allow renaming, which the repair of a backup needs`;
+      throw new DomainError('conflict', `${message} (${messageOf(cause)}).`, { cause });
+    }
   }
 
   private async readId(repository: string, program = this.program): Promise<string> {

@@ -15,9 +15,12 @@ export async function extractPaths(
   paths: readonly [string, ...string[]],
   target: string,
   signal?: AbortSignal,
+  withoutPatterns: readonly string[] = [],
 ): Promise<void> {
   const guard = await guardAgainstLinks([target]);
-  const includes = paths.map((path) => `--include=${escapePattern(path)}`);
+  // restic accepts no `--exclude` beside `--include`.
+  const patterns = [...paths.map(escapePattern), ...withoutPatterns.map((pattern) => `!${pattern}`)];
+  const includes = patterns.map((pattern) => `--include=${pattern}`);
   const args = ['restore', '--quiet', snapshotId, '--target', target, ...includes];
   await withStallLimit(
     restic.clock,

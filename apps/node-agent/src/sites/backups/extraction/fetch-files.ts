@@ -8,6 +8,8 @@ import { type MeasuredPaths, RestoreRefused, type SnapshotSource } from './snaps
 
 /** The share of the store's free space that a restore may use, so that the other sites can still write. */
 const USABLE_SHARE = 0.95;
+/** Only larger files are searched for holes, because each takes three programs. */
+const SPARSE_MEBIBYTES = 16;
 const LISTED_LINK_CHARACTERS = 300;
 
 export interface SiteOnStore {
@@ -31,7 +33,7 @@ export const syncStore = (path: string): Promise<void> => pipeProgram({ program:
 export async function fetchFiles<T>(
   source: SnapshotSource,
   { root, site, uid }: SiteOnStore,
-  measured: MeasuredPaths,
+  measured: MeasuredPaths & { readonly without?: readonly string[] },
   use: (fetched: FetchedFiles) => Promise<T>,
 ): Promise<T> {
   const [first, ...others] = measured.found.keys();
@@ -43,7 +45,8 @@ export async function fetchFiles<T>(
     await copyQuotaProject(root, site, scratch);
     const copy = `${scratch}${root}/${site}`;
     await mkdir(dirname(copy), { recursive: true });
-    await extractPaths(source, [first, ...others], scratch).catch(explainFailure);
+    await extractPaths(source, [first, ...others], scratch, undefined, measured.without).catch(explainFailure);
+    await digHoles(copy, `${scratch}/times`);
     const notes = await giveToSite(copy, uid);
     await syncStore(scratch);
     return use({ copy, notes });
@@ -68,11 +71,22 @@ function explainFailure(error: unknown): never {
 }
 
 /** The kernel moves no file into a directory of another quota project. */
-async function copyQuotaProject(root: string, site: string, directory: string): Promise<void> {
+export async function copyQuotaProject(root: string, site: string, directory: string): Promise<void> {
   const runner = new SpawnRunner();
   // Some file systems have no projects.
   const project = (await projectsOf(runner, root, [site]).catch(() => null))?.get(site);
   if (project !== undefined) await setProject(runner, directory, project);
+}
+
+/**
+ * restic writes a sparse file at its full size, which could take the site over its quota. `timesFile` keeps a file's
+ * times meanwhile. A file system that has no holes leaves the file as it is.
+ */
+async function digHoles(copy: string, timesFile: string): Promise<void> {
+  const run = (...command: string[]): string[] => ['-exec', ...command, ';'];
+  const dig = ['(', ...run('fallocate', '--dig-holes', '{}'), '-o', '-true', ')'];
+  const actions = [...run('touch', '-r', '{}', timesFile), ...dig, ...run('touch', '-r', timesFile, '{}')];
+  await pipeProgram({ program: 'find', args: [copy, '-type', 'f', '-size', `+${SPARSE_MEBIBYTES}M`, ...actions] });
 }
 
 /** Leaves only what the site could have created itself. chown(2) also clears set-id bits and capabilities. */

@@ -70,9 +70,15 @@ export interface MeasuredPaths {
   readonly inodes: number;
 }
 
-export async function measurePaths(source: SnapshotSource, paths: readonly string[]): Promise<MeasuredPaths> {
+/** The contents of the directory `skipped` are not counted. */
+export async function measurePaths(
+  source: SnapshotSource,
+  paths: readonly string[],
+  skipped?: string,
+): Promise<MeasuredPaths> {
   const measured = { found: new Map<string, SnapshotEntry>(), bytes: 0, inodes: 0 };
   const count = (entry: SnapshotEntry): void => {
+    if (skipped !== undefined && entry.path.startsWith(`${skipped}/`)) return;
     if (paths.includes(entry.path)) measured.found.set(entry.path, entry);
     measured.bytes += (entry.type === 'dir' ? 1 : Math.ceil(entry.size / BLOCK_BYTES)) * BLOCK_BYTES;
     measured.inodes += 1;

@@ -6,7 +6,7 @@ const QUERY = `SELECT 'table or view' AS type, BINARY table_name AS name FROM in
   UNION ALL SELECT 'trigger', BINARY trigger_name FROM information_schema.triggers WHERE event_object_schema = ?`;
 const QUERY_MS = 300_000;
 
-/** The file beside a dump that lists what the database contained, according to the server and not to mariadb-dump. */
+/** The file beside a dump that lists what the database contained, according to the server and not to the dump. */
 export const objectListOf = (dumpPath: string): string => dumpPath.replace(/\.sql$/, '.objects.json');
 
 /** Returns entries that consist of a type and a quoted name. Events are left out, because they can expire. Opens no view. */

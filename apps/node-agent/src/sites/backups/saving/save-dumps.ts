@@ -30,12 +30,18 @@ export interface DumpPatience {
   readonly stallMs: number;
 }
 
+interface SnapshotContents {
+  readonly path: string;
+  readonly databaseIds: readonly string[];
+  readonly emptyDatabaseIds: readonly string[];
+}
+
 export interface DumpsToSave extends DumpPatience {
   readonly access: SqlAccess;
   readonly databases: readonly HostedDatabase[];
   /** An empty temporary directory. */
   readonly directory: string;
-  readonly saveSnapshot: (path: string, databaseIds: readonly string[], fileCount: number) => Promise<void>;
+  readonly saveSnapshot: (contents: SnapshotContents, fileCount: number) => Promise<void>;
   /** Is called when every dump has succeeded, which is before the last snapshot is saved. */
   readonly onDumped?: (() => void) | undefined;
   readonly clock: Clock;
@@ -48,16 +54,15 @@ export interface SavedDumps {
   readonly failures: string[];
   /** What the dumps lack. */
   readonly omissions: string[];
-  /** What the dumps change. */
-  readonly changes: string[];
 }
 
 /** Dumps the databases and saves them in as few snapshots as possible. A dump that fails does not stop the others. */
 export async function saveDumps(wanted: DumpsToSave): Promise<SavedDumps> {
   const { databases, directory, stallMs, clock, log } = wanted;
-  const saved: SavedDumps = { count: 0, bytes: 0, failures: [], omissions: [], changes: [] };
+  const saved: SavedDumps = { count: 0, bytes: 0, failures: [], omissions: [] };
   const saving = new Mutex();
   const finished: { database: HostedDatabase; bytes: number }[] = [];
+  const empty: HostedDatabase[] = [];
   const sumBytes = (): number => finished.reduce((sum, { bytes }) => sum + bytes, 0);
   const measureBytes = (database: HostedDatabase): Promise<number> =>
     stat(dumpFileIn(directory, database)).then(
@@ -68,7 +73,7 @@ export async function saveDumps(wanted: DumpsToSave): Promise<SavedDumps> {
     saving.run(async () => {
       saved.bytes += sumBytes();
       const batch = finished.splice(0).map(({ database }) => database);
-      if (batch.length > 0) await saveBatch(wanted, batch);
+      if (batch.length + empty.length > 0) await saveBatch(wanted, batch, empty.splice(0));
       saved.count += batch.length;
     });
   let dumpedCount = 0;
@@ -78,11 +83,12 @@ export async function saveDumps(wanted: DumpsToSave): Promise<SavedDumps> {
       const notes = await writeDump(wanted, name, signal);
       dumpedCount += 1;
       if (dumpedCount === databases.length) wanted.onDumped?.();
-      if (notes === null) return;
+      if (notes === null) {
+        if (empty.push(database) >= SNAPSHOT_DATABASES) await flush();
+        return;
+      }
       for (const note of summarizeNotes(notes)) log.warn('a dump differs from its database', { database: name, note });
-      const describe = (some: DumpNote[]): string[] => summarizeNotes(some).map((text) => `${name}: ${text}`);
-      saved.omissions.push(...describe(notes.filter(({ isOmission }) => isOmission)));
-      saved.changes.push(...describe(notes.filter(({ isOmission }) => !isOmission)));
+      saved.omissions.push(...summarizeNotes(notes).map((text) => `${name}: ${text}`));
       finished.push({ database, bytes: await measureBytes(database) });
     } catch (error) {
       await rm(dumpFileIn(directory, database), { force: true });
@@ -100,15 +106,14 @@ export async function saveDumps(wanted: DumpsToSave): Promise<SavedDumps> {
 async function saveBatch(
   { directory, saveSnapshot }: DumpsToSave,
   databases: readonly HostedDatabase[],
+  empty: readonly HostedDatabase[],
 ): Promise<void> {
   const path = await mkdtemp(join(directory, 'batch-'));
   const files = databases.map((database) => dumpFileIn('', database)).flatMap((file) => [file, objectListOf(file)]);
   for (const file of files) await rename(join(directory, file), join(path, file));
-  await saveSnapshot(
-    path,
-    databases.map(({ id }) => id),
-    files.length,
-  );
+  for (const { name } of empty) await writeFile(join(path, `${name}.empty`), '');
+  const contents = { path, databaseIds: databases.map(({ id }) => id), emptyDatabaseIds: empty.map(({ id }) => id) };
+  await saveSnapshot(contents, files.length + empty.length);
   await rm(path, { recursive: true });
 }
 

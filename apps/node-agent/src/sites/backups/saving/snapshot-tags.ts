@@ -5,16 +5,24 @@ const WITHOUT_TAG = 'without:';
 const BACKUP_TAG = 'backup:';
 const OCCASION_TAG = 'occasion:';
 const DATABASE_TAG = 'database:';
+const EMPTY_TAG = 'empty:';
 const INCOMPLETE_TAG = 'incomplete:';
 
-type Tagged = Pick<Snapshot, 'without' | 'backupName' | 'occasion' | 'databaseIds' | 'incomplete'>;
+type Tagged = Pick<Snapshot, 'without' | 'backupName' | 'occasion' | 'databaseIds' | 'emptyDatabaseIds' | 'incomplete'>;
 
-export const renderTags = ({ without, backupName, occasion, databaseIds = [] }: Tagged): string[] => [
+export const renderTags = ({
+  without,
+  backupName,
+  occasion,
+  databaseIds = [],
+  emptyDatabaseIds = [],
+}: Tagged): string[] => [
   TAG,
   ...without.map((name) => WITHOUT_TAG + encodeURIComponent(name)),
   ...(backupName === undefined ? [] : [BACKUP_TAG + backupName]),
   ...(occasion === undefined ? [] : [OCCASION_TAG + occasion]),
   ...databaseIds.map((id) => DATABASE_TAG + id),
+  ...emptyDatabaseIds.map((id) => EMPTY_TAG + id),
 ];
 
 export const renderIncompleteTag = (name: string): string => INCOMPLETE_TAG + encodeURIComponent(name);
@@ -28,5 +36,6 @@ export function parseTags(tags: readonly string[]): Tagged {
     occasion: valuesOf(OCCASION_TAG)[0],
     incomplete: valuesOf(INCOMPLETE_TAG),
     databaseIds: valuesOf(DATABASE_TAG),
+    emptyDatabaseIds: valuesOf(EMPTY_TAG),
   };
 }

@@ -57,8 +57,8 @@ describe.runIf(process.getuid?.() === 0)('the backups of databases', { timeout: 
     await node.asUser(
       'bert',
       'USE blog',
-      'CREATE TABLE posts (title varchar(9))',
-      `INSERT INTO posts VALUES ('first')`,
+      'CREATE TABLE posts (title varchar(9), views float)',
+      `INSERT INTO posts VALUES ('first', 1234567)`,
       'CREATE TABLE tags (id int)',
     );
   }, 300_000);
@@ -92,10 +92,25 @@ describe.runIf(process.getuid?.() === 0)('the backups of databases', { timeout: 
     expect((await run('ps', ['-eo', 'args'])).stdout).not.toContain(`${node.directory}/db/dumps`);
   });
 
+  it('are verified if an earlier release has made them with mariadb-dump', async () => {
+    const save = options.restic.save.bind(options.restic);
+    const socket = `--socket=${node.service.server.directory.pathOf('run/mysqld.sock')}`;
+    const older = vi.spyOn(options.restic, 'save').mockImplementation(async (name, snapshot) => {
+      const style = ['--dump-history', '--routines', '--hex-blob', '--skip-add-locks', '--single-transaction'];
+      const target = [`--result-file=${snapshot.path}/shop.sql`, '--ignore-table=shop.broken', 'shop'];
+      await run('mariadb-dump', ['--no-defaults', socket, ...style, ...target]);
+      return save(name, snapshot);
+    });
+    await backups.backUpSelected(backups.select([shop.id]), '2026-12-20T14:00:00Z').finally(() => older.mockRestore());
+    expect(await verify(shop.id)).toBe('');
+  });
+
   it.each([
     ['does not load', /CREATE TABLE/, 'CREATE TALE', 'ERROR 1064'],
     ['loads other values', /varchar\(9\)/, 'varchar(2)', 'the table posts has other values'],
-    ['lacks a table', /-- Table structure for table `tags`[^]*ENABLE KEYS \*\/;/, '', '`tags` is missing'],
+    ['has a rounded value', /1234567/, '1234570', 'the table posts has other values'],
+    ['lacks a row', /INSERT INTO `posts`[^;]*;/, '', 'the table posts has 0 rows instead of 1'],
+    ['lacks a table', /-- Table structure for table `tags`[^]*-- Checksum.*/, '', '`tags` is missing'],
   ])('are not verified if a dump %s', async (_name, pattern, replacement, reason) => {
     const save = options.restic.save.bind(options.restic);
     const faulty = vi.spyOn(options.restic, 'save').mockImplementation(async (name, snapshot) => {

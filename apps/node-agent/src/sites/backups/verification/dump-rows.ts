@@ -1,76 +1,60 @@
-import { crc32 } from 'node:zlib';
+import {
+  CHECKSUM_PREFIX,
+  type TableChecksum,
+  tableChecksum,
+} from '../../../databases/transfers/dumping/table-checksums.js';
 
 /** Only the beginning of a line is kept, because a row can have hundreds of megabytes. */
 const HEAD_BYTES = 1024;
 const TABLE = /^-- Table structure for table `(.*)`$/;
-const GENERATED_COLUMN = /^ {2}`.* GENERATED ALWAYS AS \(/;
 const DATA_MARK = /^\/\*!40000 ALTER TABLE .* (DISABLE|ENABLE) KEYS \*\/;$/;
+const HISTORY_MARK = /^\/\*.*\.system_versioning_insert_history=1/;
 /** Some versions of mariadb-dump put the first row on the line of the statement. */
-const ROW_START = /^(?:INSERT +(?:IGNORE )?INTO .*? VALUES )?(?=\()/;
+const ROW_START = /^(?:INSERT +(?:IGNORE )?INTO .*? VALUES )?\(/;
 
-export interface TableRows {
-  count: number;
-  /** Does not depend on the order of the rows. Null if the table has generated columns, which may change on their own. */
-  checksum: number | null;
-}
+/** `sum` is null for a dump from before release 0.5. */
+export type SavedRows = Omit<TableChecksum, 'sum'> & { readonly sum: number | null };
 
-/** Counts the rows of each table in the output of mariadb-dump, which has one row on each line. */
-export async function summarizeRows(dump: AsyncIterable<Buffer>): Promise<Map<string, TableRows>> {
-  const tables = new Map<string, TableRows>();
-  let table: TableRows = { count: 0, checksum: 0 };
+/** Returns the checksums that the live server has computed for a dump. In an older dump, it counts the rows instead. */
+export async function readSavedRows(dump: AsyncIterable<Buffer>): Promise<SavedRows[]> {
+  const checksums: SavedRows[] = [];
+  const counted = new Map<string, SavedRows>();
+  let table: SavedRows = { table: '', hasHistory: false, rows: 0, sum: null };
   let isData = false;
-  await forEachLine(dump, (head, checksum) => {
+  await forEachLine(dump, (head) => {
     if (isData && ROW_START.test(head)) {
-      table.count += 1;
-      if (table.checksum !== null) table.checksum = (table.checksum + checksum) >>> 0;
+      table.rows += 1;
+      // A sequence has no data, and a name with a line break is not recognized.
+      if (table.table !== '') counted.set(table.table, table);
       return;
     }
     const [name, mark] = [TABLE.exec(head)?.[1], DATA_MARK.exec(head)?.[1]];
-    if (name !== undefined) {
-      table = { count: 0, checksum: 0 };
-      tables.set(Buffer.from(name, 'latin1').toString(), table);
-    } else if (mark !== undefined) isData = mark === 'DISABLE';
-    else if (GENERATED_COLUMN.test(head)) table.checksum = null;
+    if (head.startsWith('-- Table structure'))
+      table = { table: name?.replaceAll('``', '`') ?? '', hasHistory: false, rows: 0, sum: null };
+    else if (mark !== undefined) isData = mark === 'DISABLE';
+    else if (HISTORY_MARK.test(head)) table.hasHistory = true;
+    else if (head.startsWith(`${CHECKSUM_PREFIX}{"table":`))
+      checksums.push(tableChecksum.parse(JSON.parse(head.slice(CHECKSUM_PREFIX.length))));
   });
-  return tables;
+  return checksums.length > 0 ? checksums : [...counted.values()];
 }
 
-/** The checksum leaves out what depends on a row's place in its statement: the INSERT, and the last character. */
-async function forEachLine(
-  chunks: AsyncIterable<Buffer>,
-  onLine: (head: string, checksum: number) => void,
-): Promise<void> {
-  let rest: Buffer = Buffer.alloc(0);
-  let head: string | null = null;
-  let checksum = 0;
+async function forEachLine(chunks: AsyncIterable<Buffer>, onLine: (head: string) => void): Promise<void> {
+  let begun: Buffer = Buffer.alloc(0);
+  const continued = (part: Buffer): Buffer =>
+    begun.length === 0 ? part.subarray(0, HEAD_BYTES) : Buffer.concat([begun, part]).subarray(0, HEAD_BYTES);
   for await (const chunk of chunks) {
-    rest = Buffer.concat([rest, chunk]);
-    for (let newline = rest.indexOf('\n'); newline !== -1 || rest.length > HEAD_BYTES; newline = rest.indexOf('\n')) {
-      const end = newline === -1 ? rest.length : newline;
-      let start = 0;
-      if (head === null) {
-        head = rest.toString('latin1', 0, Math.min(end, HEAD_BYTES));
-        start = ROW_START.exec(head)?.[0].length ?? 0;
-      }
-      if (end - 1 > start) checksum = crc32(rest.subarray(start, end - 1), checksum);
-      rest = rest.subarray(newline === -1 ? end - 1 : end + 1);
-      if (newline === -1) break;
-      onLine(head, checksum);
-      [head, checksum] = [null, 0];
+    let start = 0;
+    for (let end = chunk.indexOf('\n'); end !== -1; end = chunk.indexOf('\n', start)) {
+      onLine(continued(chunk.subarray(start, end)).toString());
+      [begun, start] = [Buffer.alloc(0), end + 1];
     }
+    begun = continued(chunk.subarray(start));
   }
 }
 
-/** Describes the first table that was not restored as it was saved. Null if there is none. */
-export function findRowDifference(
-  saved: ReadonlyMap<string, TableRows>,
-  restored: ReadonlyMap<string, TableRows>,
-): string | null {
-  for (const [name, { count, checksum }] of saved) {
-    const found = restored.get(name);
-    if (found === undefined) return `the table ${name} is missing`;
-    if (found.count !== count) return `the table ${name} has ${found.count} rows instead of ${count}`;
-    if (found.checksum !== checksum) return `the table ${name} has other values`;
-  }
-  return null;
+/** Describes how a restored table differs from the saved one. Null if it does not. */
+export function findRowDifference({ table, rows, sum }: SavedRows, restored: TableChecksum): string | null {
+  if (restored.rows !== rows) return `the table ${table} has ${restored.rows} rows instead of ${rows}`;
+  return sum === null || restored.sum === sum ? null : `the table ${table} has other values`;
 }

@@ -3,21 +3,25 @@ import { chmod, stat } from 'node:fs/promises';
 import type { HostedDatabase, HostedDatabaseUser } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { SpawnRunner } from '#libs/host';
+import { withTemporaryAccount } from '../../../databases/accounts/temporary-accounts.js';
+import { PLAIN_SESSION } from '../../../databases/checkpoints/stored-programs.js';
 import { HostedService, type ServiceContext } from '../../../databases/hosted-service.js';
-import type { SqlAccess } from '../../../databases/server/sql.js';
+import { type Sql, type SqlAccess, withSql } from '../../../databases/server/sql.js';
 import { DatabaseTransfers } from '../../../databases/transfers/database-transfers.js';
-import { dumpAsAdmin } from '../../../databases/transfers/dump-database.js';
+import { readChecksum } from '../../../databases/transfers/dumping/table-checksums.js';
 import type { Clock } from '../../../shared/clock.js';
 import { withHalfOfFreeSpace } from '../../../shared/free-space.js';
 import { ImportDirectory } from '../../../shared/import-directory.js';
 import { Log } from '../../../shared/log.js';
+import { HOUR_MS } from '../../../shared/time-limit.js';
 import { listObjects } from '../saving/object-list.js';
-import { findRowDifference, summarizeRows, type TableRows } from './dump-rows.js';
+import { findRowDifference, readSavedRows } from './dump-rows.js';
 import { withScratchServer } from './scratch-server.js';
 
 const SCRATCH = 'scratch';
 /** An empty server, and the reserve that MariaDB needs for extending its files. */
 const SERVER_BYTES = 128 * 1024 ** 2;
+const CHECKSUM_MS = 4 * HOUR_MS;
 
 export interface FetchedDump {
   readonly database: HostedDatabase;
@@ -50,7 +54,7 @@ class ScratchService extends HostedService {
   }
 }
 
-/** Restores the dumps of one site into a MariaDB server of their own, and throws unless all objects and rows are there. */
+/** Restores the dumps of one site into a server of their own, and throws unless it has all that the live server had. */
 export async function verifyDatabases(site: SiteDumps): Promise<void> {
   const { directory, dumps, clock } = site;
   let neededBytes = SERVER_BYTES;
@@ -100,10 +104,18 @@ async function findDifference(
   { database: { name }, path, objects }: FetchedDump,
   access: SqlAccess,
 ): Promise<string | null> {
-  let restored = new Map<string, TableRows>();
-  await dumpAsAdmin({ access, name, output: async (sql) => void (restored = await summarizeRows(sql)) });
-  const difference = findRowDifference(await summarizeRows(createReadStream(path)), restored);
   const present = new Set(await listObjects(access, name));
   const missing = objects.find((object) => !present.has(object));
-  return difference ?? (missing === undefined ? null : `the ${missing} is missing`);
+  if (missing !== undefined) return `the ${missing} is missing`;
+  const tables = await readSavedRows(createReadStream(path));
+  const compare = async (sql: Sql): Promise<string | null> => {
+    await sql(PLAIN_SESSION);
+    for (const saved of tables) {
+      const difference = findRowDifference(saved, await readChecksum(sql, name, saved));
+      if (difference !== null) return difference;
+    }
+    return null;
+  };
+  // A dump could name a view as a table, which root must not open.
+  return withTemporaryAccount(access, 'dump', [name], (reader) => withSql(reader, compare, CHECKSUM_MS));
 }

@@ -7,6 +7,7 @@ import { grantedSite } from '../../../api/hosting.js';
 import { useRight } from '../../../api/rights.js';
 import { texts } from '../../../texts/index.js';
 import { Ago } from '../../../ui/time.js';
+import { UndoRestore } from './undo-restore.js';
 
 const POLL_MS = 2000;
 const VARIANTS = { running: 'info', succeeded: 'success', failed: 'danger', cancelled: 'warning' } as const;
@@ -34,6 +35,7 @@ export function BackupRuns({ site }: { site: Schemas['SiteView'] }): ReactElemen
           </p>
         </Alert>
       ))}
+      {data?.canUndo === true && <UndoRestore site={site} />}
     </>
   );
 }

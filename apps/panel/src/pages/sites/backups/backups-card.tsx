@@ -40,7 +40,9 @@ const COLUMNS: readonly Column<Backup>[] = [
 function useBackups(site: Site) {
   const { may } = useRight('sites:write', grantedSite(site));
   const activity = useRecentActivity(site.id);
-  const lastRun = activity.data?.items.find(({ kind, state }) => kind === 'backup.create' && state !== 'running');
+  const lastRun = activity.data?.items.find(
+    ({ kind, state }) => ['backup.create', 'backup.restore'].includes(kind) && state !== 'running',
+  );
   return useQuery({
     queryKey: ['site-backups', site.id, lastRun?.id, site.status.backup.files.backedUpAt],
     queryFn: () => answerOf(api.POST('/api/v1/sites/{id}/backups/examine', { params: { path: { id: site.id } } })),

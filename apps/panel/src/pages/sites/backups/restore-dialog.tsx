@@ -6,6 +6,7 @@ import { useTrackOperation } from '../../../changes/changes.js';
 import { texts } from '../../../texts/index.js';
 import { ConfirmDialog } from '../../../ui/dialogs/confirm-dialog.js';
 import { TextField } from '../../../ui/dialogs/field.js';
+import { RestorePlan } from './restore-plan.js';
 
 const t = texts.siteBackups;
 
@@ -18,35 +19,42 @@ export interface RestoreDialogProps {
 export function RestoreDialog({ site, backup, onClose }: RestoreDialogProps): ReactElement {
   const [files, setFiles] = useState(backup.hasFiles);
   const [databases, setDatabases] = useState(backup.databases);
+  const [settings, setSettings] = useState(true);
   const [mail, setMail] = useState(false);
   const [addresses, setAddresses] = useState('');
   const [zones, setZones] = useState(false);
   const [discardDamaged, setDiscardDamaged] = useState(false);
   const trackOperation = useTrackOperation();
   const mailboxes = mail ? addresses.split(/[\s,;]+/).filter((address) => address !== '') : [];
-  const body = {
-    backup: backup.name,
-    files,
-    databases,
-    mail,
-    zones,
-    discardDamaged,
-    ...(mailboxes.length > 0 && { mailboxes }),
-  };
-  const request = { params: { path: { id: site.id } }, body };
+  const parts = { backup: backup.name, files, databases, settings, mail, zones };
+  const body = { ...parts, discardDamaged, ...(mailboxes.length > 0 && { mailboxes }) };
+  const isFit = files || mail || zones || databases.length > 0;
+  const restore = (dryRun: boolean) =>
+    answerOf(
+      api.POST('/api/v1/sites/{id}/backups/restore', { params: { path: { id: site.id }, query: { dryRun } }, body }),
+    );
   return (
     <ConfirmDialog
       title={t.restoreTitle(site.name, backup.name)}
       about={t.restoreWhy}
       submit={t.restore}
       isDanger
-      isFit={files || mail || zones || databases.length > 0}
-      send={() => answerOf(api.POST('/api/v1/sites/{id}/backups/restore', request))}
+      isFit={isFit}
+      send={() => restore(false)}
       onDone={({ operation }) => trackOperation(operation)}
       onClose={onClose}
     >
       {backup.hasFiles && (
         <Checkbox id="restore-files" label={t.files} isChecked={files} onChange={(_, isOn) => setFiles(isOn)} />
+      )}
+      {files && (
+        <Checkbox
+          id="restore-settings"
+          label={t.settings}
+          description={t.settingsHelp}
+          isChecked={settings}
+          onChange={(_, isOn) => setSettings(isOn)}
+        />
       )}
       {backup.databases.map((name) => (
         <Checkbox
@@ -83,6 +91,7 @@ export function RestoreDialog({ site, backup, onClose }: RestoreDialogProps): Re
           onChange={(_, isOn) => setDiscardDamaged(isOn)}
         />
       )}
+      {isFit && mailboxes.length === 0 && <RestorePlan request={[site.id, parts]} dryRun={() => restore(true)} />}
     </ConfirmDialog>
   );
 }

@@ -46,7 +46,11 @@ function Notices({ limitHits, unenforcedOn, unsandboxedOn }: Schemas['SitePhpSta
   );
 }
 
-function Facts({ name, spec: { php, documentRoot, phpSettings, cachesLinks, limits }, status }: Site): ReactElement {
+function Facts({
+  name,
+  spec: { php, documentRoot, phpSettings, cachesLinks, limits, allowsDirectSmtp },
+  status,
+}: Site): ReactElement {
   return (
     <DescriptionList isCompact isHorizontal isFluid>
       <Fact term={t.documentRoot}>{`/srv/www/${name}/html/${documentRoot}`}</Fact>
@@ -64,6 +68,7 @@ function Facts({ name, spec: { php, documentRoot, phpSettings, cachesLinks, limi
           {(limit === 'cpuPercent' || limit === 'databaseMegabytes') && limits[limit] === 0 ? t.noLimit : limits[limit]}
         </Fact>
       ))}
+      {allowsDirectSmtp && <Fact term={t.directSmtp}>{t.notLimited}</Fact>}
     </DescriptionList>
   );
 }

@@ -141,12 +141,13 @@ export function ApacheDialog({ site, onClose }: DialogProps): ReactElement {
 /** Changes what a site may use on each node. */
 export function LimitsDialog({ site, onClose }: DialogProps): ReactElement {
   const { changed, fieldOf } = useNumbers(LIMIT_NAMES, site.spec.limits);
+  const [allowsDirectSmtp, setAllowsDirectSmtp] = useState(site.spec.allowsDirectSmtp);
   const isFit = !Object.values(changed).includes(null);
   return (
     <SpecDialog
       site={site}
       title={t.limitsTitle(site.title)}
-      spec={{ limits: changed }}
+      spec={{ limits: changed, allowsDirectSmtp }}
       isFit={isFit}
       onClose={onClose}
     >
@@ -161,6 +162,13 @@ export function LimitsDialog({ site, onClose }: DialogProps): ReactElement {
           {...fieldOf(name)}
         />
       ))}
+      <Checkbox
+        id="site-direct-smtp"
+        label={t.directSmtp}
+        description={t.directSmtpHelp}
+        isChecked={allowsDirectSmtp}
+        onChange={(_event, checked) => setAllowsDirectSmtp(checked)}
+      />
     </SpecDialog>
   );
 }

@@ -1,0 +1,185 @@
+import { chown, lstat, mkdir, readdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { z } from 'zod';
+import type { KeptStore } from '#libs/contracts';
+import { pipeProgram } from '#libs/host';
+import { copyQuotaProject, type SiteOnStore, syncStore } from '../extraction/fetch-files.js';
+import { RestoreRefused } from '../extraction/snapshot-entries.js';
+import { listNames, moveEntry, showBytePath, statEntry, toBytePath, withEntry } from './tree-entries.js';
+
+/** The directory in the root of a store with one directory for each unfinished restore. Only root can enter it. */
+export const SWITCHES = '.restores';
+/** The site's mailboxes. A restore only ever adds to them. */
+export const MAIL = 'mail';
+/** The manager ends every restore. Only one that it has forgotten, such as after its own restore, is left this long. */
+const ABANDONED_MS = 7 * 86_400_000;
+
+const journal = z.array(z.object({ path: z.string(), isStaged: z.boolean() }));
+
+const remove = (path: string): Promise<void> => pipeProgram({ program: 'rm', args: ['-rf', path] });
+const exists = async (tree: string, path: string): Promise<boolean> => (await statEntry(tree, path)) !== null;
+
+/**
+ * Exchanges files of a site for staged ones, in such a way that this can be undone from any point. Everything that it
+ * needs for that is on the store, so it also works after a power cut, and on the node that takes over.
+ */
+export class FileSwitch {
+  private readonly home: string;
+  readonly directory: string;
+  private readonly staged: string;
+  private readonly former: string;
+
+  constructor(
+    private readonly site: SiteOnStore,
+    restoreId: string,
+  ) {
+    this.home = `${site.root}/${site.site}`;
+    this.directory = `${site.root}/${SWITCHES}/${restoreId}`;
+    this.staged = `${this.directory}/staged`;
+    this.former = `${this.directory}/former`;
+  }
+
+  /** Creates the empty directory of this restore. */
+  async begin(): Promise<void> {
+    if ((await this.readJournal()) !== null) throw new Error('The files have been switched already');
+    // This fails if the store is no longer mounted.
+    await lstat(this.home);
+    await remove(this.directory);
+    await mkdir(this.directory, { recursive: true, mode: 0o700 });
+    await copyQuotaProject(this.site.root, this.site.site, this.directory);
+    await writeFile(`${this.directory}/site`, this.site.site);
+  }
+
+  /** Takes over a copy of the site's directory that is on the same store. Null stands for an empty one. */
+  async stage(copy: string | null): Promise<void> {
+    await (copy === null ? mkdir(this.staged) : rename(copy, this.staged));
+    await syncStore(this.directory);
+  }
+
+  /** Replaces these paths, or else everything but the mail. The site must not run meanwhile. */
+  async switch(paths: readonly string[] | undefined): Promise<void> {
+    await this.putBack();
+    if (!(await exists(this.directory, 'staged')))
+      throw new RestoreRefused('conflict', 'The fetched files are no longer on the store.');
+    const entries: z.infer<typeof journal> = [];
+    for (const path of await (paths === undefined ? this.listAll() : this.findTargets(paths)))
+      entries.push({ path, isStaged: await exists(this.staged, path) });
+    await writeFile(`${this.directory}/journal.new`, JSON.stringify(entries), { flush: true });
+    await rename(`${this.directory}/journal.new`, `${this.directory}/journal`);
+    await syncStore(this.directory);
+    for (const { path, isStaged } of entries) {
+      if (await exists(this.home, path)) {
+        await this.makeFormerParents(path);
+        await moveEntry(this.home, this.former, path);
+      }
+      if (isStaged) await moveEntry(this.staged, this.home, path);
+    }
+    await syncStore(this.directory);
+  }
+
+  async undo(): Promise<void> {
+    await this.putBack();
+    await remove(this.directory);
+  }
+
+  /** Makes the switch final. Returns whether the former files are now in the site's directory under the name `keptAs`. */
+  async finish(keptAs: string | null): Promise<boolean> {
+    await this.removeJournal();
+    if (keptAs !== null && (await exists(this.directory, 'former')))
+      await rename(this.former, `${this.home}/${keptAs}`);
+    await remove(this.directory);
+    return keptAs !== null && exists(this.home, keptAs);
+  }
+
+  private async putBack(): Promise<void> {
+    for (const { path, isStaged } of (await this.readJournal()) ?? []) {
+      if (isStaged && !(await exists(this.staged, path)) && (await exists(this.home, path)))
+        await moveEntry(this.home, this.staged, path);
+      if (!(await exists(this.former, path))) continue;
+      // The agent creates a missing html or tmp directory.
+      if (await exists(this.home, path)) await this.discard(path);
+      await moveEntry(this.former, this.home, path);
+    }
+    await this.removeJournal();
+  }
+
+  private discard(path: string): Promise<void> {
+    return withEntry(this.home, path, (entry) => rename(entry, `${this.directory}/discarded-${crypto.randomUUID()}`));
+  }
+
+  private async listAll(): Promise<string[]> {
+    // PHP cannot start a session without this directory.
+    if ((await exists(this.home, 'tmp')) && !(await exists(this.staged, 'tmp')))
+      await this.makeOwn(`${this.staged}/tmp`);
+    const names = new Set([...(await listNames(this.home)), ...(await listNames(this.staged))]);
+    return [...names].filter((name) => name !== MAIL);
+  }
+
+  /** A path whose parent no longer exists is restored together with that parent. */
+  private async findTargets(paths: readonly string[]): Promise<string[]> {
+    const targets = new Set<string>();
+    for (const path of paths.map(toBytePath)) {
+      let target = path;
+      for (const parent of listParents(path)) {
+        const found = await statEntry(this.home, parent);
+        if (found?.isDirectory() === true) continue;
+        if (found !== null) {
+          const name = showBytePath(parent);
+          throw new RestoreRefused(
+            'conflict',
+            `${name} is no longer a directory, but a file or a link. Restore ${name} itself.`,
+          );
+        }
+        target = parent;
+        break;
+      }
+      targets.add(target);
+    }
+    return [...targets];
+  }
+
+  private async makeFormerParents(path: string): Promise<void> {
+    if (!(await exists(this.directory, 'former'))) await this.makeOwn(this.former);
+    for (const parent of listParents(path))
+      if (!(await exists(this.former, parent))) await withEntry(this.former, parent, (entry) => this.makeOwn(entry));
+  }
+
+  private async makeOwn(directory: string | Buffer): Promise<void> {
+    await mkdir(directory, 0o700);
+    await chown(directory, this.site.uid, this.site.uid);
+  }
+
+  private async readJournal(): Promise<z.infer<typeof journal> | null> {
+    if (!(await exists(this.directory, 'journal'))) return null;
+    return journal.parse(JSON.parse(await readFile(`${this.directory}/journal`, 'utf8')));
+  }
+
+  /** With a journal, a half-deleted directory would look like a half-done switch. */
+  private async removeJournal(): Promise<void> {
+    if (!(await exists(this.directory, 'journal'))) return;
+    await syncStore(this.directory);
+    await rm(`${this.directory}/journal`);
+    await syncStore(this.directory);
+  }
+}
+
+const listParents = (path: string): string[] => [...path.matchAll(/\//g)].map(({ index }) => path.slice(0, index));
+
+/**
+ * Deletes old staged files, and all files of purged sites. Any other directory with a journal may have the only copy of
+ * a site's files, and stays.
+ */
+export async function removeAbandonedSwitches(
+  root: string,
+  now: Date,
+  { folders, purged = [] }: Pick<KeptStore, 'folders' | 'purged'>,
+): Promise<void> {
+  for (const name of await readdir(`${root}/${SWITCHES}`).catch(() => [])) {
+    const directory = `${root}/${SWITCHES}/${name}`;
+    const changedAtMs = (await lstat(directory).catch(() => null))?.mtimeMs ?? Infinity;
+    const isAbandoned = now.getTime() - changedAtMs > ABANDONED_MS && !(await exists(directory, 'journal'));
+    const owner = await readFile(`${directory}/site`, 'utf8').catch(() => '');
+    const isOwner = (site: { readonly name: string }): boolean => site.name === owner;
+    // The old copy of a moved site is purged too, although the site may have moved back.
+    if (isAbandoned || (purged.some(isOwner) && !folders.some(isOwner))) await remove(directory);
+  }
+}
