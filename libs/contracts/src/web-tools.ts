@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { sqlName } from './databases.js';
 import { domainName } from './sites.js';
+import { mailboxGeneration } from './mail.js';
 import { id, ip, line } from './values.js';
 
 /** The web applications that the app servers run for all customers (ADR 0063). */
@@ -26,6 +27,10 @@ export const webToolsSection = z.object({
       /** The database and its user have the same name. */
       database: z.object({ serviceId: id, name: sqlName, password: line(200) }),
       mailServer: z.object({ address: ip, certificatePem: z.string().max(65_536) }),
+      /** The secret from which the prefix of webmail's logins is derived. Set if all mail nodes know that prefix (0.5). */
+      sitesPassword: z.string().max(1000).optional(),
+      /** Of the mailboxes that are not the first at their address, by `SITE_ID ADDRESS`. Known to agents since 0.5. */
+      generations: z.record(line(200), mailboxGeneration).optional(),
     })
     .optional(),
 });

@@ -12,7 +12,9 @@ export {
   type Way,
   WAYS,
 } from './notices.js';
+export { inspectMailServer, type MailServerProof, sendPinnedMail } from './pinned-mail.js';
 export { post, type PostAnswer } from './post.js';
+export { resolveOutside } from './resolve-outside.js';
 export { IMPLICIT_TLS_PORT, sendMail } from './send-mail.js';
 export { readReceiver } from './snmp.js';
 export { resolveTarget, urlFault } from './target.js';

@@ -2,6 +2,7 @@ import type { AlarmWays } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 
 const TIMEOUT_MS = 10_000;
+export const TIMEOUTS = { connectionTimeout: TIMEOUT_MS, greetingTimeout: TIMEOUT_MS, socketTimeout: TIMEOUT_MS };
 /** The port for mail submission over implicit TLS (RFC 8314). */
 export const IMPLICIT_TLS_PORT = 465;
 
@@ -43,9 +44,7 @@ export async function sendMail(server: MailServer, mail: Mail): Promise<void> {
   const transport = createTransport({
     host,
     port,
-    connectionTimeout: TIMEOUT_MS,
-    greetingTimeout: TIMEOUT_MS,
-    socketTimeout: TIMEOUT_MS,
+    ...TIMEOUTS,
     secure: isImplicit,
     ignoreTLS: tls === 'none',
     requireTLS: tls !== 'none' && !isImplicit && !isOpportunistic,

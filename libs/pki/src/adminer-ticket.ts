@@ -10,6 +10,8 @@ interface AdminerTickets {
     readonly database: string;
     readonly user: string;
     readonly password: string;
+    /** Says who has opened the session. Adminer shows it to the manager, to learn whether that user still has access. */
+    readonly holder: string;
   };
 }
 

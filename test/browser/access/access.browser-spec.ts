@@ -187,6 +187,23 @@ describe('a user', () => {
     await row(page, 'ada').waitFor({ state: 'detached' });
   });
 
+  it('is allowed to rotate tokens', async () => {
+    await makeUser('deployer', 'operator');
+    await page.goto('/panel/users');
+    await act(page, 'deployer', 'Edit');
+    await page.getByLabel('Allow token rotation').check();
+    expect(await axeFaults(page)).toEqual([]);
+    await takePicture(page, 'user-rotation');
+    await page.setViewportSize({ width: 360, height: 900 });
+    await takePicture(page, 'user-rotation-narrow');
+    await page.setViewportSize({ width: 1280, height: 900 });
+    await page.getByRole('dialog').getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+    expect((await admin.get('/users?name=deployer')).body).toMatchObject({
+      items: [{ spec: { mayRotateTokens: true } }],
+    });
+  });
+
   it('who is locked out gets a message, is shown as locked, and can be unlocked', async () => {
     await makeUser('guessed', 'viewer');
     // The first lock lasts five seconds, which a busy host may need to render a page. This lock lasts for minutes.

@@ -43,7 +43,7 @@ export class ToolCluster {
     const cluster = await TestCluster.startJoinable();
     const nodes = await MailNode.joinThree(cluster.manager, cluster.stores);
     const [node] = nodes;
-    node.agentVersion = '0.4.0';
+    for (const one of nodes) one.agentVersion = '0.5.0';
     node.mailServer = { state: 'serving', detail: '', queuedCount: 0 };
     const add = (path: string, name: string | undefined, spec: object) =>
       requireAccepted(cluster.admin.post(path, { name, spec }));

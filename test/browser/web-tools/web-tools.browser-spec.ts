@@ -155,6 +155,31 @@ describe.runIf(process.getuid?.() === 0)('Adminer and Roundcube on two app serve
     );
   });
 
+  it("lets no site store a version that breaks Adminer's pages for the others", async () => {
+    await page.goto(await createLink('blog_wp'));
+    await see('Database: blog_wp');
+    const post = `fetch('?script=version', { method: 'POST', body: new URLSearchParams('version[]=9&signature[]=9') })`;
+    const status = await page.evaluate(`${post}.then(({ status }) => status)`);
+    expect(await readPage(`${ADMINER}shop/?db=shop_wp`)).toContain('Database: shop_wp');
+    expect(status).toBe(403);
+  });
+
+  it('ends the session of a user who has lost the site, and no other session', async () => {
+    const [oneTime, spec] = ['good for one login', { role: 'customer' }];
+    const userId = await requireAccepted(admin().post('/users', { name: 'bert', password: oneTime, spec }));
+    const grant = (items: object[]) => requireAccepted(admin().put(`/users/${userId}/grants`, { items }));
+    await grant([{ resource: 'site', id: ids['blog'], scopes: ['sites:write'] }]);
+    const owner = await tools.cluster.manager.firstLogIn('bert', oneTime, 'a password of their own');
+    await page.goto(((await owner.post(`/databases/${ids['blog_wp']}/link`, {})).body as { url: string }).url);
+    await see('Database: blog_wp');
+    await grant([]);
+    await expect.poll(() => readPage(`${ADMINER}blog/`), SOON).toContain('The session has ended');
+    await takePicture(page, 'adminer ended');
+    await switchAppServer();
+    expect(await readPage(`${ADMINER}blog/`)).toContain('The session has ended');
+    expect(await readPage(`${ADMINER}shop/?db=shop_wp`)).toContain('Database: shop_wp');
+  });
+
   it("refuses the panel's cookie, and the forms of other hosts", async () => {
     await context.addCookies([{ name: '__Host-directorate', value: 'a-session', url: ADMINER, secure: true }]);
     expect(await readPage(`${ADMINER}shop/`)).toContain('Log out of the panel first');
@@ -239,6 +264,38 @@ describe.runIf(process.getuid?.() === 0)('Adminer and Roundcube on two app serve
     await see('Prices');
   });
 
+  it('lets a user in after a site on the app server has guessed passwords', async () => {
+    const { world } = tools.mail;
+    const guess = (index: number) => world.runClient(['curl', '-k', '-u', `info@shop.example:guess-${index}`, 'imaps://10.77.0.25'], world.node); // prettier-ignore
+    await Promise.all(Array.from({ length: 11 }, (_, index) => guess(index)));
+    await expect.poll(async () => (await tools.mail.commands['mail.list-blocks']({})).blocks, SOON).toHaveLength(1);
+    await logIn('info', NEW_PASSWORD);
+    expect(await page.title()).toContain('Inbox');
+  });
+
+  it("ends a session after a new password, and hides a former user's identities until they are asked for", async () => {
+    const IDENTITIES = `${WEBMAIL}?_task=settings&_action=identities`;
+    const expectEnd = () =>
+      expect.poll(() => page.goto(IDENTITIES).then(() => page.title()), SOON).toContain('Welcome');
+    const readIdentities = () => logIn('info', PASSWORD).then(() => readPage(IDENTITIES));
+    const { databases } = tools;
+    await databases.asRoot(`UPDATE webmail_${databases.report().id.toLowerCase()}.identities SET name = 'Former User'`);
+    expect(await readPage(IDENTITIES)).toContain('Former User');
+    await requireAccepted(admin().patch(`/mailboxes/${ids['info@shop.example']}`, { spec: { password: PASSWORD } }));
+    await expectEnd();
+
+    expect(await readIdentities()).toContain('Former User');
+    await requireAccepted(admin().delete(`/mailboxes/${ids['info@shop.example']}`));
+    const again = { site: 'shop', name: 'info@shop.example', spec: { password: PASSWORD } };
+    const id = await requireAccepted(admin().post('/mailboxes', again));
+    await expectEnd();
+    await expect.poll(readIdentities, SOON).toMatch(/^(?![^]*Former User)[^]*info@shop\.example/);
+    await requireAccepted(admin().patch(`/mailboxes/${id}`, { spec: { generation: 1, password: NEW_PASSWORD } }));
+    await expect
+      .poll(() => logIn('info', NEW_PASSWORD).then(() => readPage(IDENTITIES)), SOON)
+      .toContain('Former User');
+  });
+
   it('ends the open sessions of a suspended site', async () => {
     await requireAccepted(admin().patch(`/sites/${ids['shop']}`, { spec: { state: 'suspended' } }));
     await expect.poll(() => readPage(`${ADMINER}shop/?db=shop_wp&select=posts`), SOON).toContain('account is locked');
@@ -257,7 +314,7 @@ describe.runIf(process.getuid?.() === 0)('Adminer and Roundcube on two app serve
     const { databases } = tools;
     expect(await databases.asRoot('SELECT * FROM shop_wp.titles')).toEqual([{ title: 'Grüße' }]);
     expect(await databases.asRoot(`SELECT 1 FROM webmail_${databases.report().id.toLowerCase()}.users`)).toHaveLength(
-      2,
+      3,
     );
   });
 });

@@ -139,15 +139,16 @@ describe('users', () => {
     const { secret } = (await fresh.post('/tokens', tokenBody)).body as { secret: string };
     const token = admin.with(secret);
     expect((await token.get('/nodes')).status).toBe(200);
-    // An admin resets the password. This user's tokens are then blocked until the user has replaced that password.
     await admin.patch(path, { password: 'set by an admin' });
-    expect(problemOf(await token.get('/nodes'))).toMatchObject(required);
+    expect((await token.get('/nodes')).status).toBe(401);
     const metrics = await supertest(manager.server).get('/metrics').set('authorization', `Bearer ${secret}`);
-    expect(problemOf(metrics)).toMatchObject(required);
+    expect(metrics.status).toBe(401);
     const leaver = await manager.logIn('new', 'set by an admin');
+    const refused = await supertest(manager.server).get('/metrics').set('authorization', `Bearer ${leaver.token}`);
+    expect(problemOf(refused)).toMatchObject(required);
     expect((await leaver.call('delete', '/sessions/current')).status).toBe(204);
     await manager.firstLogIn('new', 'set by an admin', 'a password of their own');
-    expect((await token.get('/nodes')).status).toBe(200);
+    expect((await token.get('/nodes')).status).toBe(401);
   });
 
   it('always include at least one admin', async () => {

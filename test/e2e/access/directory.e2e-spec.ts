@@ -1,6 +1,7 @@
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { createCa } from '#libs/pki';
+import { SourceChecks } from '../../../apps/manager/src/access/sources/source-checks.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
 import { BASE_DN, GROUPS, PEOPLE, SERVICE, TEAMS, TestDirectory } from '../harness/directory.js';
@@ -287,6 +288,71 @@ describe('an LDAP user', () => {
     const { id } = (await admin.get('/users/me')).body as { id: string };
     const answer = await admin.call('patch', `/users/${id}`, { 'if-match': '*' }).send({ spec: { role: 'viewer' } });
     expect(problemOf(answer)).toMatchObject({ status: 409, code: 'conflict' });
+  });
+});
+
+describe('an LDAP user with a session and a token', () => {
+  const check = () => manager.app.get(SourceChecks, { strict: false }).work();
+
+  async function addAdmin(name: string) {
+    await patch({ ...settings, userDn: '', userFilter: '(uid={name})' });
+    await directory.addPerson({ name, password: 'a password' });
+    await directory.setGroup('masters', [name]);
+    const session = admin.with(
+      ((await logIn({ username: name, password: 'a password' })).body as { token: string }).token,
+    );
+    const spec = { allScopes: true, expiresAt: new Date(Date.now() + 30 * 86_400_000).toISOString() };
+    const token = admin.with(((await session.post('/tokens', { name, spec })).body as { secret: string }).secret);
+    return () => Promise.all([session, token].map(async (client) => (await client.get('/users')).status));
+  }
+
+  it('loses both when the entry is deleted, also if a new entry gets the name', async () => {
+    const readStatuses = await addAdmin('gone');
+    await check();
+    expect(await readStatuses()).toEqual([200, 200]);
+    await directory.removePerson('gone');
+    await check();
+    expect(await readStatuses()).toEqual([401, 401]);
+    await directory.addPerson({ name: 'gone', password: 'of another person' });
+    await directory.setGroup('masters', ['gone']);
+    await check();
+    expect(await readStatuses()).toEqual([401, 401]);
+    expect((await admin.get('/audit?action=user.end-access')).text).toContain('(uid=gone)');
+  });
+
+  it('follows the groups, and gets the token back when a mistake in the directory is undone', async () => {
+    const readStatuses = await addAdmin('moved');
+    await directory.setGroup('masters', []);
+    await directory.setGroup('night', ['moved']);
+    await check();
+    expect(await readStatuses()).toEqual([403, 403]);
+    await directory.setGroup('night', []);
+    await check();
+    expect(await readStatuses()).toEqual([401, 401]);
+    await directory.setGroup('masters', ['moved']);
+    await check();
+    expect(await readStatuses()).toEqual([401, 200]);
+  });
+
+  it('keeps both for a day while the directory cannot be asked', async () => {
+    const readStatuses = await addAdmin('patient');
+    for (const fault of [{ servers: [brokenUrl()] }, { bindPassword: 'expired' }, { baseDn: `ou=lost,${BASE_DN}` }]) {
+      await patch({ ...settings, ...fault });
+      await expect(check()).rejects.toThrow();
+      expect(await readStatuses()).toEqual([200, 200]);
+    }
+    await manager.query(`UPDATE app_user SET confirmed_until = confirmed_until - interval '1 day'`);
+    expect(await readStatuses()).toEqual([401, 401]);
+    await patch(settings);
+    await check();
+    expect(await readStatuses()).toEqual([200, 200]);
+  });
+
+  it('loses both when LDAP is turned off', async () => {
+    const readStatuses = await addAdmin('last');
+    await patch({ enabled: false });
+    await check();
+    expect(await readStatuses()).toEqual([401, 401]);
   });
 });
 

@@ -1,6 +1,8 @@
 import { request as httpsRequest } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { SourceChecks } from '../../../apps/manager/src/access/sources/source-checks.js';
+import { Rehearsal } from '../../../apps/manager/src/platform/database/rehearsal.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
 import { TestIdentityProvider } from '../harness/identity-provider.js';
@@ -60,8 +62,8 @@ const leadBack = (to: string): Promise<URL> =>
   });
 
 /** Performs a complete login as a browser does. `change` tampers with the provider's response. */
-async function logIn(change: (back: URL) => void = () => undefined): Promise<Response> {
-  const start = await visit('/api/v1/sessions/oidc/start');
+async function logIn(change: (back: URL) => void = () => undefined, begun?: Response): Promise<Response> {
+  const start = begun ?? (await visit('/api/v1/sessions/oidc/start'));
   const back = await leadBack(start.headers.get('location') ?? '');
   change(back);
   expect(back.origin).toBe(origin);
@@ -151,5 +153,72 @@ describe('login through an OIDC provider', () => {
     const path = `/users/${items[0]?.id ?? ''}`;
     await admin.call('patch', path, { 'if-match': '*' }).send({ spec: { enabled: false } });
     expect((await logIn()).headers.get('location')).toBe('/panel/?refused=disabled');
+  });
+});
+
+describe('a user of the provider with a session and a token', () => {
+  const check = () => manager.app.get(SourceChecks, { strict: false }).work();
+  const claimsOf = (name: string, group = 'admins') => ({ sub: name, preferred_username: name, groups: [group] });
+
+  async function addToken(answer: Response) {
+    const cookie = cookieOf(answer, 'directorate');
+    const { csrfToken } = (await (await visit('/api/v1/sessions/current', cookie)).json()) as { csrfToken: string };
+    const spec = { allScopes: true, expiresAt: new Date(Date.now() + 30 * 86_400_000).toISOString() };
+    const headers = { cookie, 'x-csrf-token': csrfToken };
+    const { secret } = (await manager.stranger().post('/tokens', { name: 'own', spec }, headers)).body as {
+      secret: string;
+    };
+    return async () => [(await visit('/api/v1/users', cookie)).status, (await admin.with(secret).get('/users')).status];
+  }
+
+  it('keeps both through an outage, follows the groups, and loses both when the provider refuses', async () => {
+    provider.visitor = claimsOf('bert');
+    const readStatuses = await addToken(await logIn());
+    for (const fault of [null, 'basic-only', 'down', null] as const) {
+      provider.fault = fault;
+      await (fault === 'down' ? expect(check()).rejects.toThrow() : check());
+      expect(await readStatuses()).toEqual([200, 200]);
+    }
+    provider.users.set('bert', claimsOf('bert', 'staff'));
+    await check();
+    expect(await readStatuses()).toEqual([403, 403]);
+    provider.users.delete('bert');
+    await check();
+    expect(await readStatuses()).toEqual([401, 401]);
+    await logIn();
+    expect(await readStatuses()).toEqual([401, 200]);
+    provider.users.set('bert', claimsOf('bert', 'others'));
+    await check();
+    expect(await readStatuses()).toEqual([401, 401]);
+  });
+
+  it('is not checked in a rehearsal, which has the refresh tokens of the original cluster', async () => {
+    provider.visitor = claimsOf('emil');
+    await logIn();
+    const readHandle = () => manager.query(`SELECT source_handle FROM app_user WHERE name = 'emil'`);
+    const before = await readHandle();
+    const rehearsal = Object.assign(manager.app.get(Rehearsal), { isOn: true });
+    await check().finally(() => Object.assign(rehearsal, { isOn: false }));
+    expect(await readHandle()).toEqual(before);
+    await check();
+    expect(await readHandle()).not.toEqual(before);
+  });
+
+  it('logs in without offline access if that is denied, and then has access for twelve hours', async () => {
+    provider.visitor = claimsOf('carl');
+    provider.fault = 'no-offline-access';
+    const readStatuses = await addToken(await logIn(undefined, await logIn()));
+    await check();
+    expect(await readStatuses()).toEqual([200, 200]);
+    await manager.query(`UPDATE app_user SET confirmed_until = confirmed_until - interval '12 h'`);
+    expect(await readStatuses()).toEqual([401, 401]);
+  });
+
+  it('loses both when another provider replaces this one', async () => {
+    provider.visitor = claimsOf('dora');
+    const readStatuses = await addToken(await logIn());
+    await patch({ ...settings, issuer: `${provider.issuer}/other` });
+    await check();
+    expect(await readStatuses()).toEqual([401, 401]);
   });
 });

@@ -305,7 +305,7 @@ describe('terminating an account', () => {
     await requireAccepted(billing.patch(path, { spec: { state: 'suspended' } }));
     await requireAccepted(billing.patch(path, { spec: { state: 'terminated' } }));
     expect((await read()).status.sites).toMatchObject([{ state: 'archived' }]);
-    expect((await customer.post(`${sitePath}/restore`, {})).status).toBe(403);
+    expect((await customer.post(`${sitePath}/restore`, {})).status).toBe(401);
     expect(problemOf(await admin.post(`${sitePath}/restore`, {})).detail).toContain('is terminated');
     expect((await billing.post('/account-orders', { name: 'gone', domain: 'gone.example' })).status).toBe(409);
     expect(problemOf(await billing.delete(path)).detail).toContain('still has the sites gone');

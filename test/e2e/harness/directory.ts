@@ -64,6 +64,10 @@ export class TestDirectory {
     await this.asRoot((client) => client.add(`uid=${name},${PEOPLE}`, entry));
   }
 
+  async removePerson(name: string): Promise<void> {
+    await this.asRoot((client) => client.del(`uid=${name},${PEOPLE}`));
+  }
+
   /** Creates the group with these members, or replaces it. */
   async setGroup(name: string, members: readonly string[], parent = GROUPS): Promise<void> {
     const dn = `cn=${name},${parent}`;

@@ -12,6 +12,7 @@ interface Visit {
   readonly redirectUri: string;
   readonly challenge: string;
   readonly nonce: string;
+  readonly isOffline: boolean;
   readonly claims: Readonly<Record<string, unknown>>;
 }
 
@@ -22,7 +23,11 @@ export class TestIdentityProvider {
   readonly client = CLIENT;
   visitor: Readonly<Record<string, unknown>> = {};
   /** The fault that the provider simulates. */
-  fault: 'nonce' | 'denied' | 'basic-only' | null = null;
+  fault: 'nonce' | 'denied' | 'basic-only' | 'down' | 'no-offline-access' | null = null;
+  /** The claims that a refresh returns, by subject. A login sets them, and a user who is missing here is refused. */
+  readonly users = new Map<unknown, Visit['claims']>();
+  /** Each works once. Only a login with the scope `offline_access` gets one, as with Microsoft Entra. */
+  private readonly refreshTokens = new Map<string, unknown>();
   private readonly visits = new Map<string, Visit>();
 
   private constructor(
@@ -76,6 +81,7 @@ export class TestIdentityProvider {
             token_endpoint: `${issuer}/token`,
             jwks_uri: `${issuer}/keys`,
             response_types_supported: ['code'],
+            scopes_supported: ['openid', 'profile', 'offline_access'],
             subject_types_supported: ['public'],
             id_token_signing_alg_values_supported: ['RS256'],
           },
@@ -101,8 +107,14 @@ export class TestIdentityProvider {
       back.searchParams.set('error', 'access_denied');
       return back;
     }
+    const isOffline = said('scope').split(' ').includes('offline_access');
+    if (isOffline && this.fault === 'no-offline-access') {
+      back.searchParams.set('error', 'invalid_scope');
+      return back;
+    }
     const code = randomUUID();
     this.visits.set(code, {
+      isOffline,
       redirectUri: said('redirect_uri'),
       challenge: said('code_challenge'),
       nonce: this.fault === 'nonce' ? 'of somebody else' : said('nonce'),
@@ -114,6 +126,13 @@ export class TestIdentityProvider {
 
   private async token(body: URLSearchParams): Promise<Answer> {
     if (body.get('client_secret') !== CLIENT.secret) return [401, { error: 'invalid_client' }];
+    if (this.fault === 'down') return [503, { error: 'temporarily_unavailable' }];
+    const refreshToken = body.get('refresh_token');
+    if (refreshToken !== null) {
+      const claims = this.users.get(this.refreshTokens.get(refreshToken));
+      this.refreshTokens.delete(refreshToken);
+      return claims === undefined ? [400, { error: 'invalid_grant' }] : this.issue(claims, true);
+    }
     const visit = this.visits.get(body.get('code') ?? '');
     this.visits.delete(body.get('code') ?? '');
     const challenge = createHash('sha256')
@@ -122,9 +141,16 @@ export class TestIdentityProvider {
     if (visit?.challenge !== challenge || visit.redirectUri !== body.get('redirect_uri')) {
       return [400, { error: 'invalid_grant' }];
     }
-    const token = new SignJWT({ ...visit.claims, nonce: visit.nonce }).setProtectedHeader({ alg: 'RS256', kid: 'one' });
+    this.users.set(visit.claims['sub'], visit.claims);
+    return this.issue({ ...visit.claims, nonce: visit.nonce }, visit.isOffline);
+  }
+
+  private async issue(claims: Visit['claims'], isOffline: boolean): Promise<Answer> {
+    const refresh_token = isOffline ? randomUUID() : undefined;
+    if (refresh_token !== undefined) this.refreshTokens.set(refresh_token, claims['sub']);
+    const token = new SignJWT({ ...claims }).setProtectedHeader({ alg: 'RS256', kid: 'one' });
     token.setIssuer(this.issuer).setAudience(CLIENT.id).setIssuedAt().setExpirationTime('5m');
     const id_token = await token.sign(this.keys.privateKey);
-    return [200, { access_token: randomUUID(), token_type: 'Bearer', expires_in: 300, id_token }];
+    return [200, { access_token: randomUUID(), token_type: 'Bearer', expires_in: 300, id_token, refresh_token }];
   }
 }

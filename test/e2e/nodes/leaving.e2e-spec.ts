@@ -3,7 +3,10 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { ulid } from 'ulid';
-import { leavingNewsKey } from '#libs/contracts';
+import { leavingNewsKey, LOAD_PATH } from '#libs/contracts';
+import { createKeyAndCsr } from '#libs/pki';
+import { ClusterCertificates } from '../../../apps/manager/src/fleet/certificates/cluster-certificates.js';
+import { askAgent } from '../../../apps/node-agent/src/identity/ask-agent.js';
 import { AgentProcess } from '../harness/agent-process.js';
 import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
@@ -41,6 +44,31 @@ afterAll(async () => {
   await rm(dir, { recursive: true, force: true });
 });
 
+describe('the certificate of a removed node', () => {
+  it('is refused by the agents of the members', async () => {
+    const other = await HandMachine.join(cluster.manager, cluster.stores, 'node-2', ['app-server']);
+    const certificates = cluster.manager.app.get(ClusterCertificates, { strict: false });
+    const { keyPem, csrPem } = await createKeyAndCsr({ machineId: other.id });
+    const { certificatePem } = await certificates.signNode(other.id, csrPem);
+    const caller = {
+      clusterId: cluster.manager.clusterId,
+      caPem: (await certificates.ofManager()).ca,
+      certificatePem,
+      keyPem,
+    };
+    const askForLoad = () =>
+      askAgent(caller, { machineId: nodeId, address: '127.0.0.1', port: agent.port }, LOAD_PATH, 30_000).then(
+        () => 'answered',
+        String,
+      );
+    expect(await askForLoad()).toBe('answered');
+    const removal = await cluster.admin.delete(`/nodes/${other.id}?force=true`, { 'if-match': '*' });
+    expect((await cluster.ended(removal)).state).toBe('succeeded');
+    await expect.poll(askForLoad, { timeout: 60_000 }).toMatch('status 403');
+    await other.leave();
+  });
+});
+
 describe('a node that is asked locally to leave', () => {
   it('is refused where a service would lose its last server, and stays', async () => {
     const spec = { protocol: 'tcp', address: '192.0.2.80', port: 80 };
@@ -67,7 +95,10 @@ describe('a node that is asked locally to leave', () => {
     expect(await member()).toBeNull();
     await eventually('the manager to forget it', 10_000, async () => (await nodes()).length === 0);
     const { items } = (await cluster.admin.get('/operations?kind=node.remove')).body as { items: object[] };
-    expect(items).toMatchObject([{ state: 'succeeded', actor: { userName: 'root on node-1' } }]);
+    expect(items).toMatchObject([
+      { state: 'succeeded', actor: { userName: 'root on node-1' } },
+      { subject: { name: 'node-2' } },
+    ]);
   });
 
   it('leaves at once with --now, and the manager still lists it', async () => {

@@ -2,6 +2,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type ArbiterSection, KNOWN_SECTIONS, type MachineState } from '#libs/contracts';
+import { certificateFacts, loadX509 } from '#libs/pki';
 import { MachineStatePublisher } from '../../../apps/manager/src/fleet/machine-documents/machine-state-publisher.js';
 import { ObservationStore } from '../../../apps/manager/src/fleet/observations/observation-store.js';
 import { SYSTEM } from '../../../apps/manager/src/platform/actor/system-actor.js';
@@ -16,7 +17,7 @@ import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import type { Stores } from '../harness/stores.js';
 
-const AGENT = { agentVersion: '0.2.0', sections: [...KNOWN_SECTIONS] };
+const AGENT = { agentVersion: '0.5.0', sections: [...KNOWN_SECTIONS] };
 
 let cluster: TestCluster;
 let stores: Stores;
@@ -26,6 +27,9 @@ let roles: RoleDefinition[] = [];
 const machines: HandMachine[] = [];
 const reporters: ((hasEtcd?: boolean) => Promise<void>)[] = [];
 const told = new Map<string, ArbiterSection | undefined>();
+const removedNodes = new Map<string, string[] | undefined>();
+/** The serial numbers of all certificates that each node was sent. */
+const serials = new Map<string, Set<string>>();
 const etcdVersions = new Map<string, string>();
 let timer: NodeJS.Timeout | undefined;
 
@@ -43,7 +47,13 @@ async function join(name: string): Promise<void> {
   await transactor.reader.query('UPDATE machine SET addresses = $2, facts = $3 WHERE id = $1', values);
   const redis = await machine.connect();
   await machine.work(async ({ commandId, type, payload }) => {
-    if (type === 'machine-state.apply') told.set(name, (payload as { state: MachineState }).state.sections?.arbiter);
+    if (type === 'machine-state.apply') {
+      const { arbiter, removedNodes: removed } = (payload as { state: MachineState }).state.sections ?? {};
+      told.set(name, arbiter);
+      removedNodes.set(name, removed);
+      const serial = arbiter && certificateFacts(arbiter.tls.certificatePem).serialNumber;
+      if (serial !== undefined) serials.set(name, new Set(serials.get(name)).add(serial));
+    }
     await machine.answer(redis, commandId);
   });
   const addresses = own.map((one, index) => ({ ...one, device: `eth${index}`, mac: null, managed: false }));
@@ -184,6 +194,17 @@ describe('voters', () => {
     const tls = changed.find(({ name }) => name === 'a')?.after.sections?.arbiter?.tls;
     expect(tls?.caPem).toBe(told.get('a')?.tls.caPem);
     expect(tls?.certificatePem).not.toBe(told.get('a')?.tls.certificatePem);
+  });
+
+  it('refuse every certificate of a former voter once its node is removed, and no other', async () => {
+    expect(told.get('a')?.revocations?.count).toBe(0);
+    const [admin, id] = [await manager.logIn(), machines[2]?.id];
+    const removal = await admin.delete(`/nodes/${id}?force=true&confirm=c`, { 'if-match': '*' });
+    expect((await cluster.ended(removal)).state).toBe('succeeded');
+    await expect.poll(() => removedNodes.get('a'), { timeout: 30_000 }).toEqual([id]);
+    const list = new (await loadX509()).X509Crl(told.get('a')?.revocations?.listPem ?? '');
+    expect(list.entries.map(({ serialNumber }) => serialNumber).sort()).toEqual([...(serials.get('c') ?? [])].sort());
+    expect(list.entries).not.toEqual([]);
   });
 
   it('are removed with the last role', async () => {

@@ -104,8 +104,44 @@ describe('Adminer and webmail', () => {
     expect(Number(link.headers['ratelimit-limit'])).toBe(100 * Number(login.headers['ratelimit-limit']));
   });
 
+  it("have a mailbox's contacts erased with its messages or its site, and not by a removal", async () => {
+    const readErasures = () => nodes[0].document?.sections?.databaseServers?.[0]?.webmail?.erasures;
+    const address = 'ada@club.example';
+    for (const node of nodes) node.agentVersion = '0.5.0';
+    const club = await addOwnedSite(cluster, 'club');
+    const siteId = club.id;
+    const mailbox = { site: 'club', name: address, spec: { password: 'a long password for tests' } };
+    await requireAccepted(cluster.admin.post('/mailboxes', mailbox));
+    await cli(`mail mailboxes remove club ${address}`);
+    await expect.poll(async () => (await cluster.admin.post('/mailboxes', mailbox)).status, PATIENT).toBeLessThan(300);
+    nodes[0].mailServer = { state: 'serving', detail: '', queuedCount: 0 };
+    const erase = (generation: number) => club.owner.post(`${club.path}/stored-mail/erase`, { address, generation });
+    await expect.poll(async () => (await erase(1)).status, PATIENT).toBe(202);
+    expect((await erase(2)).status).toBe(409);
+    await expect.poll(readErasures, PATIENT).toMatchObject([{ siteId, address, generation: 1 }]);
+    expect(nodes[0].document?.sections?.databaseServers?.[0]?.webmail?.database).toBe(
+      `webmail_${ids.service.toLowerCase()}`,
+    );
+
+    await requireAccepted(cluster.admin.delete(club.path, { 'if-match': '*' }));
+    expect(await cluster.manager.query('SELECT FROM webmail_erasure')).toHaveLength(1);
+    await cluster.admin.post(`${club.path}/purge`, { confirm: 'club' });
+    await expect.poll(readErasures, PATIENT).toHaveLength(2);
+    expect(readErasures()?.[0]).toEqual({ siteId, address: null, generation: null, at: expect.any(String) as string });
+  });
+
   it('give no link for a suspended site', async () => {
     await cluster.admin.patch(shop.path, { spec: { state: 'suspended' } });
     expect(problemOf(await cluster.admin.post(`/databases/${ids.database}/link`, {})).detail).toContain('is suspended');
+  });
+
+  it('keep the database service with the contacts from being removed while webmail is on', async () => {
+    await cluster.admin.patch(shop.path, { spec: { state: 'active' } });
+    await cli('databases remove shop shop_wp');
+    await cluster.manager.query('UPDATE database_claim SET purged_at = now()');
+    const remove = () => cluster.admin.delete(`/database-services/${ids.service}`, { 'if-match': '*' });
+    expect(problemOf(await remove()).detail).toContain('contacts');
+    await cli('service-domains remove webmail');
+    expect((await remove()).status).toBeLessThan(300);
   });
 });

@@ -14,6 +14,7 @@ import { SessionsService } from './sessions/sessions.service.js';
 import { DirectoryLogIn } from './sources/directory-log-in.js';
 import { OutsideUsers } from './sources/outside-users.js';
 import { ProviderLogIn } from './sources/provider-log-in.js';
+import { SourceChecks } from './sources/source-checks.js';
 import { SourceTrial } from './sources/source-trial.js';
 import { UserSourcesController } from './sources/user-sources.controller.js';
 import { UserSourcesRepository } from './sources/user-sources.repository.js';
@@ -44,6 +45,7 @@ import { UsersService } from './users/users.service.js';
     UserSourcesRepository,
     UserSourcesService,
     SourceTrial,
+    SourceChecks,
     DirectoryLogIn,
     ProviderLogIn,
     OutsideUsers,

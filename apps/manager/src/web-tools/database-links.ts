@@ -1,10 +1,13 @@
+import { createHash, timingSafeEqual } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
 import { encryptAdminerTicket } from '#libs/pki';
+import { Authenticator } from '../access/authentication/authenticator.js';
 import { ChangesService } from '../changes/changes.service.js';
 import { deriveToolPassword, nameToolLogin } from '../databases/model/tool-logins.js';
 import { Databases } from '../databases/objects/databases.service.js';
-import type { Actor } from '../platform/actor/actor.js';
+import { type Actor, type CredentialIds, mayDo } from '../platform/actor/actor.js';
+import { objectName } from '../platform/actor/granted-object.js';
 import { Clock } from '../platform/config/clock.js';
 import { Transactor } from '../platform/database/transactor.js';
 import { SecretCipher } from '../platform/secrets/secret-cipher.js';
@@ -16,6 +19,8 @@ import type { DatabaseLinkView } from './web-tool.dto.js';
 
 const LINK_MS = 60_000;
 const SESSION_MS = 3_600_000;
+
+const digest = (text: string): Buffer => createHash('sha256').update(text).digest();
 
 /** Issues the links that open Adminer. They are so short-lived that a restart of the manager may forget them. */
 @Injectable()
@@ -29,6 +34,7 @@ export class DatabaseLinks {
     private readonly cipher: SecretCipher,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
+    private readonly authenticator: Authenticator,
   ) {}
 
   async create(actor: Actor, id: string): Promise<DatabaseLinkView> {
@@ -56,6 +62,7 @@ export class DatabaseLinks {
       database: database.name,
       user,
       password: await deriveToolPassword(this.cipher, user),
+      holder: await this.signHolder({ sessionId: actor.sessionId, tokenId: actor.tokenId, siteId: site.id }),
     });
     const expiresAtMs = nowMs + LINK_MS;
     const token = encryptAdminerTicket(key, 'link', { expiresAtMs });
@@ -70,6 +77,21 @@ export class DatabaseLinks {
     if (link === undefined) throw new DomainError('unauthenticated', 'The link has expired, or was already used.');
     this.unused.delete(token);
     return link.session;
+  }
+
+  /** Throws unless the session or token that has asked for the link could still ask for one. */
+  async assertHolderHasAccess(signed: string): Promise<void> {
+    const [sessionId = '', tokenId = '', siteId = ''] = signed.split('.');
+    const holder = { sessionId: sessionId || null, tokenId: tokenId || null, siteId };
+    const isGenuine = timingSafeEqual(digest(signed), digest(await this.signHolder(holder)));
+    const actor = isGenuine ? await this.authenticator.findCurrentActor(holder) : null;
+    if (actor !== null && mayDo(actor, 'sites:write', objectName('site', siteId))) return;
+    throw new DomainError('unauthenticated', 'The user who has opened this database no longer has access to it.');
+  }
+
+  private async signHolder({ sessionId, tokenId, siteId }: CredentialIds & { siteId: string }): Promise<string> {
+    const text = [sessionId, tokenId, siteId].join('.');
+    return `${text}.${await this.cipher.derive(`holder of a database session ${text}`)}`;
   }
 
   private forgetExpired(): void {

@@ -4,6 +4,9 @@ import { deriveToolPassword, readToolDomains, readWebmailDatabase } from '../dat
 import type { SectionContext } from '../fleet/machine-documents/cluster-view.js';
 import type { SectionSteps } from '../fleet/machine-documents/section-steps.js';
 import { readServiceCertificate, SERVICE_TITLES } from '../https/model/service-certificates.js';
+import { listMailNodes } from '../mail/model/mail-nodes.js';
+import { readLaterGenerations } from '../mail/model/mailbox-generations.js';
+import { GENERATIONS_MESSAGES } from '../mail/model/outdated-agents.js';
 import { readMailService } from '../mail/model/mail-service.entity.js';
 import { SEALED } from '../platform/secrets/seal-mark.js';
 import type { SecretCipher } from '../platform/secrets/secret-cipher.js';
@@ -16,7 +19,7 @@ export async function readWebToolSections(
   { machines }: SectionContext,
   cipher: SecretCipher,
 ): Promise<ReadonlyMap<string, DocumentSections>> {
-  const [adminer, webmail] = [await readTool(tx, cipher, 'adminer'), await readWebmail(tx, cipher)];
+  const [adminer, webmail] = [await readTool(tx, cipher, 'adminer'), await readWebmail(tx, cipher, machines)];
   if (adminer === undefined && webmail === undefined) return new Map();
   const webTools = { ...(adminer && { adminer }), ...(webmail && { webmail }) };
   return new Map(machines.filter(({ roles }) => roles.includes('app-server')).map(({ id }) => [id, { webTools }]));
@@ -30,17 +33,25 @@ async function readTool(tx: EntityManager, cipher: SecretCipher, tool: WebTool):
   return { domains, key, tls: issued && { certificatePem: issued.chain, keyPem: issued.key } };
 }
 
-async function readWebmail(tx: EntityManager, cipher: SecretCipher): Promise<WebToolsSection['webmail']> {
+async function readWebmail(
+  tx: EntityManager,
+  cipher: SecretCipher,
+  machines: SectionContext['machines'],
+): Promise<WebToolsSection['webmail']> {
   const tool = await readTool(tx, cipher, 'webmail');
   if (tool === undefined) return undefined;
   const [database, mail] = [await readWebmailDatabase(tx), await readMailService(tx)];
   if (database === null || mail === undefined) return undefined;
   const password = SEALED + (await cipher.encryptRepeatably(await deriveToolPassword(cipher, database.name)));
   const certificatePem = (await readServiceCertificate(tx, 'mail'))?.chain ?? mail.spec.certificate.certificatePem;
+  const generations = await readLaterGenerations(tx);
+  const knowsPrefix = listMailNodes(machines).every(({ messages }) => messages >= GENERATIONS_MESSAGES);
   return {
     ...tool,
     database: { serviceId: database.siteId, name: database.name, password },
     mailServer: { address: mail.spec.address, certificatePem },
+    ...(knowsPrefix && { sitesPassword: mail.spec.sitesPassword }),
+    ...(Object.keys(generations).length > 0 && { generations }),
   };
 }
 

@@ -31,6 +31,13 @@ export class RedeemDatabaseLink {
   token!: string;
 }
 
+export class CheckDatabaseSession {
+  /** The part of Adminer's cookie that says who has opened the database. */
+  @IsLine(200)
+  @ApiProperty({ writeOnly: true, example: 'the-holder-of-the-session' })
+  holder!: string;
+}
+
 export class DatabaseSessionView {
   /** The value of Adminer's cookie. Only the app servers can decrypt it. */
   session!: string;

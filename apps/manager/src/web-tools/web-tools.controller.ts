@@ -8,7 +8,13 @@ import { ShownOnce } from '../platform/idempotency/idempotency.interceptor.js';
 import { OwningSiteOfRequest } from '../sites/objects/owning-site.js';
 import { DatabaseLinks } from './database-links.js';
 import { WebToolConditions } from './web-tool-conditions.js';
-import { DatabaseLinkView, DatabaseSessionView, RedeemDatabaseLink, WebToolsView } from './web-tool.dto.js';
+import {
+  CheckDatabaseSession,
+  DatabaseLinkView,
+  DatabaseSessionView,
+  RedeemDatabaseLink,
+  WebToolsView,
+} from './web-tool.dto.js';
 
 @ApiTags('sites')
 @Controller('api/v1')
@@ -49,5 +55,15 @@ export class WebToolsController {
   @ApiResponse({ status: 200, description: 'The session.', type: DatabaseSessionView })
   redeemLink(@Body() { token }: RedeemDatabaseLink): DatabaseSessionView {
     return { session: this.links.redeem(token) };
+  }
+
+  /** Checks that the user who has opened a database still has access. Adminer calls this once a minute. */
+  @Post('database-sessions/check')
+  @Public()
+  @HttpCode(204)
+  @Refuses('invalid-input', 'unauthenticated', 'malformed-json', 'payload-too-large', 'unsupported-media-type')
+  @ApiResponse({ status: 204, description: 'The session may continue.' })
+  checkSession(@Body() { holder }: CheckDatabaseSession): Promise<void> {
+    return this.links.assertHolderHasAccess(holder);
   }
 }

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { AuthModule } from '../access/authentication/auth.module.js';
 import { ChangesModule } from '../changes/changes.module.js';
 import { SiteDatabasesModule } from '../databases/databases.module.js';
 import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
@@ -14,7 +15,15 @@ import { WebToolsController } from './web-tools.controller.js';
 
 /** Adminer and webmail (ADR 0063). */
 @Module({
-  imports: [SecretsModule, ChangesModule, MachineStatesModule, ReportsModule, SiteDatabasesModule, SiteObjectsModule],
+  imports: [
+    AuthModule,
+    SecretsModule,
+    ChangesModule,
+    MachineStatesModule,
+    ReportsModule,
+    SiteDatabasesModule,
+    SiteObjectsModule,
+  ],
   controllers: [WebToolsController],
   providers: [DatabaseLinks, WebToolConditions],
 })

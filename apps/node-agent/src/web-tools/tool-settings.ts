@@ -8,6 +8,7 @@ import {
   type ServedSite,
   type WebTool,
 } from '#libs/contracts';
+import { deriveWebmailPrefix } from '#libs/mail';
 import { managerServerName } from '#libs/pki';
 import type { Membership } from '../identity/identity.js';
 
@@ -37,7 +38,7 @@ const describeAdminer = ({ webTools, databaseSockets = [] }: DocumentSections): 
 
 function describeWebmail({ webTools, sites }: DocumentSections): object {
   if (webTools?.webmail === undefined) return {};
-  const { key, database, mailServer } = webTools.webmail;
+  const { key, database, mailServer, sitesPassword, generations = {} } = webTools.webmail;
   return {
     key,
     database: { ...database, socket: databaseSocketPath(database.serviceId) },
@@ -47,7 +48,9 @@ function describeWebmail({ webTools, sites }: DocumentSections): object {
       imapPort: MAIL_PORTS.imaps,
       smtpPort: MAIL_PORTS.submissions,
       messageMegabytes: MESSAGE_MAX_MEGABYTES,
+      loginPrefix: sitesPassword === undefined ? '' : deriveWebmailPrefix(sitesPassword),
     },
+    generations,
     sitesByDomain: Object.fromEntries(sites?.served.flatMap(listLoginDomains) ?? []),
   };
 }

@@ -50,6 +50,8 @@ export const arbiterSection = z.object({
   epochOffset: z.int().min(0).optional(),
   /** etcd's election timeout, if it is longer than etcd's default of one second. Agents of release 0.2 ignore it. */
   electionSeconds: z.int().min(1).max(50).optional(),
+  /** The certificates of removed nodes, which a voter must refuse. `count` only grows. Known since 0.5. */
+  revocations: z.object({ count: z.int().min(0), listPem: z.string().max(1_000_000) }).optional(),
   /** This node's credentials, issued by a CA that is used only for the arbiter. */
   tls: z.object({ caPem: pem, certificatePem: pem, keyPem: pem }),
 });

@@ -223,6 +223,20 @@ describe.runIf(canOfferShells)("sites run, with the agent's runner and a real sa
     expect((await owner.get(path)).body).toMatchObject({ ending: { reason: 'cancelled' } });
   });
 
+  it("kills the command of a token that is revoked, and not its user's others", { timeout: 120_000 }, async () => {
+    const spec = { allScopes: true, expiresAt: new Date(Date.now() + 3_600_000).toISOString() };
+    const token = (await owner.post('/tokens', { name: 'deploy', spec })).body as Schemas['NewTokenView'];
+    const start = async (client: ApiClient): Promise<string> =>
+      ((await client.post(`${shop}/runs`, { command: ['sleep', '900'] })).body as Schemas['SiteRunView']).id;
+    const readEnding = async (runId: string) =>
+      (await runs.answer({ action: 'read', runId, after: 0 })).progress?.ending;
+    const [kept, doomed] = [await start(owner), await start(owner.with(token.secret))];
+    await owner.delete(`/tokens/${token.id}`);
+    await expect.poll(() => readEnding(doomed), { timeout: 60_000 }).toMatchObject({ reason: 'cancelled' });
+    expect(await readEnding(kept)).toBeNull();
+    await owner.delete(`${shop}/runs/${kept}`);
+  });
+
   it.each([[[]], [['']], [['echo', 'a\0b']], ['ls -l']])('refuses the command %j', async (command) => {
     expect(problemOf(await admin.post(`${shop}/runs`, { command })).errors?.[0]?.pointer).toMatch(/^\/command/);
   });

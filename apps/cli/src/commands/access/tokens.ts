@@ -51,11 +51,14 @@ export function addTokens(program: Command, sessionOf: SessionOf): void {
         params: { header: idempotent(), query: changeQuery(options) },
         body: { name, spec: { ...access, expiresAt } },
       });
-      reportStoredChange(session, unwrap(answer).body, options);
+      const token = unwrap(answer).body;
+      reportStoredChange(session, token, options);
+      if (token.spec.expiresAt < expiresAt)
+        session.printer.note(`The token expires at ${token.spec.expiresAt}, with the token that has created it.`);
     });
 
   asChange(noun.command('remove <name...>'))
-    .description('revoke tokens')
+    .description('revoke tokens, and the tokens that they have created')
     .action(async (names: string[], options: ChangeOptions, command: Command) => {
       const session = sessionOf(command);
       await forEachOf(names, async (name) => {

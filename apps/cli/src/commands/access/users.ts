@@ -40,6 +40,7 @@ interface UpdateOptions extends ChangeOptions {
   readonly enable?: boolean;
   readonly disable?: boolean;
   readonly password?: boolean;
+  readonly tokenRotation?: boolean;
 }
 
 /** Adds `users list | show | add | update | remove | grants | grant | revoke`. */
@@ -84,7 +85,9 @@ export function addUsers(program: Command, sessionOf: SessionOf, prompt: Prompt)
     .option('--account <name>', "make the customer a login of this account; '' for none")
     .option('--enable', 'allow the user to log in')
     .option('--disable', "block the user and all of the user's tokens")
-    .option('--password', 'prompt for a new password')
+    .option('--token-rotation', "let the user's tokens create tokens that outlive them")
+    .option('--no-token-rotation', 'make new tokens end with the token that creates them')
+    .option('--password', "prompt for a new password; this revokes the user's tokens")
     .action(async (name: string, options: UpdateOptions, command: Command) => {
       const session = sessionOf(command);
       const { body: user, etag } = await userOf(session, name);
@@ -111,12 +114,21 @@ export function addUsers(program: Command, sessionOf: SessionOf, prompt: Prompt)
   addGrants(noun, sessionOf);
 }
 
-function changesOf({ role, displayName, email, account, enable, disable }: UpdateOptions): Schemas['UserSpecPatch'] {
+function changesOf({
+  role,
+  displayName,
+  email,
+  account,
+  enable,
+  disable,
+  tokenRotation,
+}: UpdateOptions): Schemas['UserSpecPatch'] {
   return {
     ...(role === undefined ? {} : { role }),
     ...(displayName === undefined ? {} : { displayName }),
     ...(email === undefined ? {} : { email }),
     ...(account === undefined ? {} : { account: account || null }),
+    ...(tokenRotation === undefined ? {} : { mayRotateTokens: tokenRotation }),
     ...(enable === true ? { enabled: true } : {}),
     ...(disable === true ? { enabled: false } : {}),
   };

@@ -25,6 +25,21 @@ export class ApiTokenEntity extends TaggedEntity {
   @Column('text', { array: true })
   allowedNetworks!: string[];
 
+  /** Set if the token derives from a sign-in link: the user who has issued that link, and on whose access it depends. */
+  @Column('char', { length: 26, nullable: true })
+  issuerId!: string | null;
+
+  /** The token that has created this one or has issued its sign-in link, and whose revocation deletes it. */
+  @Column('char', { length: 26, nullable: true })
+  parentId!: string | null;
+
+  /**
+   * Set for the token of `directorate-manager token`, which is replaced whenever the command runs again. The tokens that
+   * it creates are independent of it, because root could issue them with that command anyway.
+   */
+  @Column('boolean')
+  isIssuedOnHost!: boolean;
+
   @Column('text')
   tokenHash!: string;
 

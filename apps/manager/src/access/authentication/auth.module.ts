@@ -4,6 +4,7 @@ import { TypeOrmModule } from '@nestjs/typeorm';
 import { AuditModule } from '../../records/audit/audit.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
 import { AccessGrantEntity } from './access-grant.entity.js';
+import { AccessWatch } from './access-watch.js';
 import { ApiTokenEntity } from './api-token.entity.js';
 import { Authenticator } from './authenticator.js';
 import { CredentialRepository } from './credential.repository.js';
@@ -17,7 +18,7 @@ import { UserEntity } from './user.entity.js';
     AuditModule,
     TypeOrmModule.forFeature([UserEntity, SessionEntity, ApiTokenEntity, AccessGrantEntity]),
   ],
-  providers: [Authenticator, CredentialRepository, { provide: APP_GUARD, useClass: ScopeGuard }],
-  exports: [Authenticator],
+  providers: [AccessWatch, Authenticator, CredentialRepository, { provide: APP_GUARD, useClass: ScopeGuard }],
+  exports: [AccessWatch, Authenticator],
 })
 export class AuthModule {}

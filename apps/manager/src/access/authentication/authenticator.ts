@@ -3,7 +3,7 @@ import { isWithin } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import { Clock } from '../../platform/config/clock.js';
-import type { Actor } from '../../platform/actor/actor.js';
+import type { Actor, CredentialIds } from '../../platform/actor/actor.js';
 import { CredentialRepository, type KnownSession, type KnownToken } from './credential.repository.js';
 import { grantsWithin } from './grants-within.js';
 import { ROLE_SCOPES, type Scope, type UserRole } from '../../platform/actor/scopes.js';
@@ -72,6 +72,17 @@ export class Authenticator {
     return actor;
   }
 
+  /** Returns the actor of an earlier request with its present permissions, or null if its access has ended. */
+  async findCurrentActor({ sessionId, tokenId }: CredentialIds): Promise<Actor | null> {
+    const [now, caller] = [this.clock.now(), { remoteAddress: '', traceId: '' }];
+    if (sessionId !== null) {
+      const session = await this.credentials.findSessionById(sessionId, now);
+      return session && actorOf(session, caller, rightsOfSession(session));
+    }
+    const token = tokenId === null ? null : await this.credentials.findTokenById(tokenId, now);
+    return token && actorOf(token, caller, rightsOfToken(token));
+  }
+
   private async byCookie(secret: string, credentials: Credentials, caller: Caller): Promise<Actor> {
     const isSession = bearerKind(secret) === 'session';
     const actor = isSession ? await this.bySession(bearerHash(secret), 'cookie', caller) : null;
@@ -85,9 +96,8 @@ export class Authenticator {
     const usedSince = new Date(now.getTime() - this.config.sessionIdleMinutes * 60_000);
     const session = await this.credentials.session(tokenHash, kind, now, usedSince);
     if (session === null) return null;
-    const { sessionId, lastUsedAt, grants } = session;
-    if (isOld(lastUsedAt, now)) await this.credentials.touchSession(sessionId, now);
-    return actorOf(session, caller, { scopes: SCOPES_OF[session.role], grants: grantsWithin(grants), sessionId });
+    if (isOld(session.lastUsedAt, now)) await this.credentials.touchSession(session.sessionId, now);
+    return actorOf(session, caller, rightsOfSession(session));
   }
 
   private async byToken(tokenHash: string, caller: Caller): Promise<Actor | null> {
@@ -95,17 +105,14 @@ export class Authenticator {
     const token = await this.credentials.token(tokenHash, now);
     if (token === null) return null;
     assertFrom(token, caller);
-    const { tokenId, tokenName, lastUsedAt } = token;
-    if (isOld(lastUsedAt, now)) await this.credentials.touchToken(tokenId, now);
-    const allowed = scopesOfToken(token);
-    const scopes = new Set(allowed.filter((scope) => SCOPES_OF[token.role].has(scope)));
-    return actorOf(token, caller, { scopes, grants: grantsWithin(token.grants, allowed), tokenId, tokenName });
+    if (isOld(token.lastUsedAt, now)) await this.credentials.touchToken(token.tokenId, now);
+    return actorOf(token, caller, rightsOfToken(token));
   }
 }
 
 const notValid = (): DomainError =>
   new DomainError('unauthenticated', 'The token is not valid: unknown, expired or revoked.', {
-    hint: 'Log in again, or create a new token.',
+    hint: 'Log in again, or create a new token. The tokens of an LDAP or OpenID Connect user may only need that login.',
   });
 
 function assertFrom({ tokenName, allowedNetworks }: KnownToken, { remoteAddress }: Caller): void {
@@ -122,6 +129,19 @@ interface Rights extends Pick<Actor, 'scopes' | 'grants'> {
   readonly sessionId?: string;
   readonly tokenId?: string;
   readonly tokenName?: string;
+}
+
+const rightsOfSession = ({ sessionId, role, grants }: KnownSession): Rights => ({
+  scopes: SCOPES_OF[role],
+  grants: grantsWithin(grants),
+  sessionId,
+});
+
+function rightsOfToken(token: KnownToken): Rights {
+  const { tokenId, tokenName, role, grants } = token;
+  const allowed = scopesOfToken(token);
+  const scopes = new Set(allowed.filter((scope) => SCOPES_OF[role].has(scope)));
+  return { scopes, grants: grantsWithin(grants, allowed), tokenId, tokenName };
 }
 
 function actorOf(owner: KnownSession | KnownToken, { remoteAddress, traceId }: Caller, rights: Rights): Actor {

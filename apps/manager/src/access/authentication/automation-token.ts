@@ -41,6 +41,7 @@ export async function issueAutomationToken(tx: EntityManager, name: string, now:
     scopes: [...SCOPES],
     hasAllScopes: true,
     allowedNetworks: [],
+    isIssuedOnHost: true,
     tokenHash: bearerHash(secret),
     expiresAt: new Date(now.getTime() + LIFE_MS),
     lastUsedAt: null,

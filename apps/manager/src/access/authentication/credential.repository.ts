@@ -3,6 +3,7 @@ import { preparedRows } from '../../platform/database/prepared.js';
 import { isWriteRefusal } from '../../platform/database/sql-state.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { Scope, ScopedResource, UserRole } from '../../platform/actor/scopes.js';
+import { hasAccessSql, hasValidIssuerSql } from './access-conditions.js';
 import type { SessionKind } from './session.entity.js';
 
 type GrantRow = readonly [resource: ScopedResource, resourceId: string, scopes: readonly Scope[]];
@@ -38,12 +39,14 @@ const OWNER = `u.id AS "userId", u.name AS "userName", u.role, u.must_change_pas
     UNION ALL SELECT json_build_array('site', s.id, ARRAY['sites:write']) FROM site s
       WHERE s.account_id = u.account_id) AS grants`;
 
-const SESSION = `SELECT c.id AS "sessionId", ${OWNER} FROM session c JOIN app_user u ON u.id = c.user_id AND u.is_enabled
-  WHERE c.token_hash = $1 AND c.kind = $2 AND c.expires_at > $3 AND c.last_used_at > $4`;
+const SESSIONS = `SELECT c.id AS "sessionId", ${OWNER} FROM session c JOIN app_user u ON u.id = c.user_id
+  WHERE c.expires_at > $2 AND ${hasAccessSql('u', '$2')} AND ${hasValidIssuerSql('c', '$2')}`;
+const SESSION = `${SESSIONS} AND c.token_hash = $1 AND c.kind = $3 AND c.last_used_at > $4`;
 
-const TOKEN = `SELECT c.id AS "tokenId", c.name AS "tokenName", c.scopes, c.has_all_scopes AS "hasAllScopes",
-  c.allowed_networks AS "allowedNetworks", ${OWNER}
-  FROM api_token c JOIN app_user u ON u.id = c.user_id AND u.is_enabled WHERE c.token_hash = $1 AND c.expires_at > $2`;
+const TOKENS = `SELECT c.id AS "tokenId", c.name AS "tokenName", c.scopes, c.has_all_scopes AS "hasAllScopes",
+  c.allowed_networks AS "allowedNetworks", ${OWNER} FROM api_token c JOIN app_user u ON u.id = c.user_id
+  WHERE c.expires_at > $2 AND ${hasAccessSql('u', '$2')} AND ${hasValidIssuerSql('c', '$2')}`;
+const TOKEN = `${TOKENS} AND c.token_hash = $1`;
 
 /**
  * Finds a session or token by the hash of its secret, with its user and grants, in one query. Nothing is cached, so a
@@ -55,12 +58,23 @@ export class CredentialRepository {
 
   /** Returns the session only if it has not expired and was used after `usedSince`. */
   async session(tokenHash: string, kind: SessionKind, now: Date, usedSince: Date): Promise<KnownSession | null> {
-    const [row] = await preparedRows<KnownSession>(this.transactor.reader, SESSION, [tokenHash, kind, now, usedSince]);
+    const [row] = await preparedRows<KnownSession>(this.transactor.reader, SESSION, [tokenHash, now, kind, usedSince]);
     return row ?? null;
   }
 
   async token(tokenHash: string, now: Date): Promise<KnownToken | null> {
     const [row] = await preparedRows<KnownToken>(this.transactor.reader, TOKEN, [tokenHash, now]);
+    return row ?? null;
+  }
+
+  /** The idle timeout does not apply, because the session is in use by whatever is being checked. */
+  async findSessionById(id: string, now: Date): Promise<KnownSession | null> {
+    const [row] = await preparedRows<KnownSession>(this.transactor.reader, `${SESSIONS} AND c.id = $1`, [id, now]);
+    return row ?? null;
+  }
+
+  async findTokenById(id: string, now: Date): Promise<KnownToken | null> {
+    const [row] = await preparedRows<KnownToken>(this.transactor.reader, `${TOKENS} AND c.id = $1`, [id, now]);
     return row ?? null;
   }
 

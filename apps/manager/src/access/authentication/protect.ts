@@ -19,6 +19,7 @@ const OPEN = [
   'POST /api/v1/join-requests',
   'POST /api/v1/own-mailbox',
   'POST /api/v1/database-sessions',
+  'POST /api/v1/database-sessions/check',
   ...['', '/start', '/callback'].map((step) => `GET /api/v1/sessions/oidc${step}`),
   'GET /api/v1/node-installer',
   'GET /api/v1/node-packages/:file',

@@ -1,6 +1,6 @@
 import { type CanActivate, type ExecutionContext, Injectable, type Type } from '@nestjs/common';
 import { ModuleRef, Reflector } from '@nestjs/core';
-import type { FastifyRequest } from 'fastify';
+import type { FastifyReply, FastifyRequest } from 'fastify';
 import { DomainError } from '#libs/errors';
 import { AuditService } from '../../records/audit/audit.service.js';
 import { type Actor, mayDo } from '../../platform/actor/actor.js';
@@ -12,6 +12,7 @@ import {
   REQUIRED_SCOPE,
 } from '../../platform/actor/auth.decorators.js';
 import { grantedObject, type GrantedThing } from '../../platform/actor/granted-object.js';
+import { AccessWatch } from './access-watch.js';
 import { assertOwnPassword } from './one-time-password.js';
 import type { Scope } from '../../platform/actor/scopes.js';
 
@@ -27,6 +28,7 @@ export class ScopeGuard implements CanActivate {
     private readonly reflector: Reflector,
     private readonly audit: AuditService,
     private readonly modules: ModuleRef,
+    private readonly access: AccessWatch,
   ) {}
 
   async canActivate(context: ExecutionContext): Promise<boolean> {
@@ -41,19 +43,36 @@ export class ScopeGuard implements CanActivate {
     if (actor === undefined) throw new DomainError('unauthenticated', 'No credentials were sent.');
     if (this.reflector.get<true | undefined>(ONE_TIME_PASSWORD, context.getHandler()) !== true)
       assertOwnPassword(actor);
-    if (required === ANY_SCOPE) return true;
     if (required === undefined) throw new DomainError('forbidden', 'This route is closed.');
-    if (required.some((scope) => mayDo(actor, scope, null))) return true;
-    if (actor.role === 'customer' && this.reflector.get(OPEN_TO_CUSTOMERS, context.getHandler()) === true) return true;
-    if (actor.grants.size > 0) {
-      const object = await this.objectOf(context, request);
-      if (required.some((scope) => mayDo(actor, scope, object))) return true;
+    if (required === ANY_SCOPE || (await this.isAdmitted(actor, required, context))) {
+      this.watchRequest(actor, required, context);
+      return true;
     }
     if (!READ_METHODS.has(method)) await this.record(actor, method, url);
     const who = actor.tokenName === null ? `User ${actor.userName} (${actor.role})` : `Token ${actor.tokenName}`;
     throw new DomainError('forbidden', `${who} lacks the scope ${required.join(' or ')}.`, {
       hint: 'Ask an admin for a role, a grant or a token with this scope.',
     });
+  }
+
+  private async isAdmitted(actor: Actor, required: readonly Scope[], context: ExecutionContext): Promise<boolean> {
+    if (required.some((scope) => mayDo(actor, scope, null))) return true;
+    if (actor.role === 'customer' && this.reflector.get(OPEN_TO_CUSTOMERS, context.getHandler()) === true) return true;
+    if (actor.grants.size === 0) return false;
+    const object = await this.objectOf(context, context.switchToHttp().getRequest<FastifyRequest>());
+    return required.some((scope) => mayDo(actor, scope, object));
+  }
+
+  /** Cuts off an event stream, a file transfer or any other long request once its caller would be refused. */
+  private watchRequest(actor: Actor, required: readonly Scope[] | typeof ANY_SCOPE, context: ExecutionContext): void {
+    const { raw } = context.switchToHttp().getResponse<FastifyReply>();
+    const stop = this.access.watch({
+      credential: actor,
+      isOver: () => raw.destroyed || raw.writableFinished,
+      isEntitled: (current) => required === ANY_SCOPE || this.isAdmitted(current, required, context),
+      end: () => raw.destroy(),
+    });
+    raw.once('close', stop);
   }
 
   /** Returns the name under which grants refer to the object of this request. */

@@ -18,6 +18,13 @@ export class SessionEntity {
   @Column('text')
   kind!: SessionKind;
 
+  /** Set if a sign-in link has opened the session: the user who has issued that link, and the token that was used. */
+  @Column('char', { length: 26, nullable: true })
+  issuerId!: string | null;
+
+  @Column('char', { length: 26, nullable: true })
+  issuerTokenId!: string | null;
+
   @Column('text')
   userAgent!: string;
 

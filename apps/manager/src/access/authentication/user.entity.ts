@@ -29,6 +29,18 @@ export class UserEntity extends TaggedEntity {
   @Column('text', { nullable: true })
   externalId!: string | null;
 
+  /** An external user has access until this time. Each login, and each check that the source answers, moves it. */
+  @Column('timestamptz', { nullable: true })
+  confirmedUntil!: Date | null;
+
+  /** What the source needs to check the user again, encrypted: the LDAP login name, or the provider's refresh token. */
+  @Column('text', { nullable: true })
+  sourceHandle!: string | null;
+
+  /** The tokens that this user's tokens create are independent of their creators. */
+  @Column('boolean', { default: false })
+  mayRotateTokens!: boolean;
+
   /** The hash of the password. For external users, it is the hash of a random password that was discarded. */
   @Column('text')
   passwordHash!: string;

@@ -1,9 +1,10 @@
 import type { Client, Entry } from 'ldapts';
 import { messageOf } from '#libs/errors';
+import { DISABLING_ATTRIBUTES, isDisabled } from './disabled-entries.js';
 import { escapeDn, escapeFilter, fillTemplate } from './escape.js';
 import { connectLdap } from './ldap-connection.js';
 import type { LdapSettings } from './ldap-settings.js';
-import { noRole, type OutsideUser } from './outside-user.js';
+import { noRole, type OutsideUser, type Verdict } from './outside-user.js';
 import { roleOfGroups } from './role-of-groups.js';
 import { resolveShortNames, type ShortNames } from './short-group-names.js';
 import { SourceFailure, type ReportStep } from './steps.js';
@@ -73,6 +74,48 @@ export async function inspect(
   }
 }
 
+/** If users bind as themselves and there is no bind DN, the directory answers only during a login. */
+export const canRecheck = ({ userDn, bindDn }: LdapSettings): boolean => userDn === '' || bindDn !== '';
+
+/** Asks about one user. Throws a `SourceFailure` if the directory gives no clear answer. */
+export type RecheckEntry = (name: string, externalId: string, now: Date) => Promise<Verdict>;
+
+/** Lets `work` ask about any number of users over one connection. */
+export async function recheckEntries(
+  access: LdapAccess,
+  work: (recheck: RecheckEntry) => Promise<void>,
+): Promise<void> {
+  const { settings } = access;
+  const client = await connectLdap(settings, ignoreStep);
+  try {
+    await bindService(client, access, ignoreStep);
+    await work((name, externalId, now) => recheckEntry(client, settings, { name, externalId }, now));
+  } finally {
+    await client.unbind().catch(() => undefined);
+  }
+}
+
+const ignoreStep: ReportStep = () => undefined;
+
+async function recheckEntry(
+  client: Client,
+  settings: LdapSettings,
+  { name, externalId }: Pick<OutsideUser, 'name' | 'externalId'>,
+  now: Date,
+): Promise<Verdict> {
+  try {
+    const entry = await findUser(client, settings, name, ignoreStep);
+    if (lastingId(entry) !== externalId) return { kind: 'refused', reason: `${name} is now another entry.` };
+    if (isDisabled((attribute) => textsOf(entry, attribute)[0] ?? '', now))
+      return { kind: 'refused', reason: `${entry.dn} is disabled.` };
+    const { role } = toOutsideUser(settings, entry, await readMemberships(client, settings, entry, name), ignoreStep);
+    return { kind: 'confirmed', role };
+  } catch (error) {
+    if (!(error instanceof SourceFailure) || error.kind === 'away' || error.kind === 'settings') throw error;
+    return { kind: 'refused', reason: error.message };
+  }
+}
+
 async function bindService(
   client: Client,
   { settings, bindPassword }: LdapAccess,
@@ -127,7 +170,7 @@ async function findUser(client: Client, settings: LdapSettings, name: string, re
       filter,
       sizeLimit: 2,
       explicitBufferAttributes: ['objectGUID'],
-      attributes: [nameAttribute, 'displayName', 'cn', groupAttribute, ...LASTING_IDS],
+      attributes: [nameAttribute, 'displayName', 'cn', groupAttribute, ...LASTING_IDS, ...DISABLING_ATTRIBUTES],
     })
     .catch((error: unknown) => {
       if (codeOf(error) === SIZE_LIMIT) throw severalUsers(name, filter);

@@ -13,6 +13,17 @@ export interface OutsideUser {
   readonly role: UserRole;
 }
 
+/** A user who has just logged in at a source. */
+export interface IdentifiedUser extends OutsideUser {
+  /** What the source needs to check the user again. Null if the source offers no way to do that. */
+  readonly handle: string | null;
+}
+
+/** What a source says when it is asked again about a user who has logged in. */
+export type Verdict =
+  /** `role` is missing if the source has confirmed the user without naming groups. */
+  { readonly kind: 'confirmed'; readonly role?: UserRole } | { readonly kind: 'refused'; readonly reason: string };
+
 /** Builds the error for a user who exists in the external source but is in no group that maps to a role. */
 export const noRole = (name: string): SourceFailure =>
   new SourceFailure(

@@ -1,11 +1,12 @@
-import type { ClientAuth, Configuration } from 'openid-client';
+import type { ClientAuth, Configuration, TokenEndpointResponse, TokenEndpointResponseHelpers } from 'openid-client';
 import { messageOf } from '#libs/errors';
 import { certificateFault, networkFault } from '../directory/network-errors.js';
-import type { OutsideUser } from '../directory/outside-user.js';
+import type { IdentifiedUser, Verdict } from '../directory/outside-user.js';
+import { roleOfGroups } from '../directory/role-of-groups.js';
 import { SourceFailure, type ReportStep } from '../directory/steps.js';
-import { claimAt, type Claims, outsideUserOf } from './claims.js';
+import { claimAt, type Claims, groupsIn, outsideUserOf } from './claims.js';
 import { httpsFetch } from './https-fetch.js';
-import type { OidcAccess } from './oidc-settings.js';
+import type { OidcAccess, OidcSettings } from './oidc-settings.js';
 
 /**
  * The values of a login in progress. `state` must come back unchanged; `nonce` and `verifier` tie the response to this
@@ -16,7 +17,17 @@ export interface Begun {
   readonly nonce: string;
   readonly verifier: string;
   readonly redirectUri: string;
+  /** The login asks for offline access, although the settings do not name that scope. */
+  readonly addsOfflineAccess?: boolean;
 }
+
+type Tokens = TokenEndpointResponse & TokenEndpointResponseHelpers;
+
+/** Without this scope, many providers issue no refresh token, or one that ends with the browser's session. */
+const OFFLINE_ACCESS = 'offline_access';
+/** Keycloak answers `not_allowed` for a user who lacks the role for offline access. */
+const SCOPE_REFUSALS = ['invalid_scope', 'not_allowed'];
+const GRANT_REFUSALS = ['invalid_grant', 'interaction_required', 'login_required', 'access_denied'];
 
 const library = () => import('openid-client');
 
@@ -54,47 +65,43 @@ export async function discover(
 export async function begin(
   access: OidcAccess,
   redirectUri: string,
+  mayAddOfflineAccess: boolean,
 ): Promise<{ readonly to: URL; readonly begun: Begun }> {
   const provider = await discover(access, () => undefined);
   const oidc = await library();
   const verifier = oidc.randomPKCECodeVerifier();
   const [state, nonce] = [oidc.randomState(), oidc.randomNonce()];
+  const { scopes } = access.settings;
+  const isOffered = provider.serverMetadata().scopes_supported?.includes(OFFLINE_ACCESS) === true;
+  const addsOfflineAccess = mayAddOfflineAccess && isOffered && !scopes.split(' ').includes(OFFLINE_ACCESS);
   const to = oidc.buildAuthorizationUrl(provider, {
     redirect_uri: redirectUri,
-    scope: access.settings.scopes,
+    scope: addsOfflineAccess ? `${scopes} ${OFFLINE_ACCESS}` : scopes,
     state,
     nonce,
     code_challenge: await oidc.calculatePKCECodeChallenge(verifier),
     code_challenge_method: 'S256',
   });
-  return { to, begun: { state, nonce, verifier, redirectUri } };
+  return { to, begun: { state, nonce, verifier, redirectUri, addsOfflineAccess } };
 }
 
-/** Exchanges the authorization code and returns the user. `query` is the query string of the callback request. */
-export async function finish(access: OidcAccess, begun: Begun, query: string): Promise<OutsideUser> {
-  const { settings } = access;
+/**
+ * Exchanges the authorization code and returns the user. `query` is the query string of the callback request. Returns
+ * null if the login must begin again without offline access, which the provider denies to this client or user.
+ */
+export async function finish(access: OidcAccess, begun: Begun, query: string): Promise<IdentifiedUser | null> {
   const provider = await discover(access, () => undefined);
   const oidc = await library();
   const { state: expectedState, nonce: expectedNonce, verifier: pkceCodeVerifier } = begun;
   const checks = { expectedState, expectedNonce, pkceCodeVerifier, idTokenExpected: true };
   try {
     const callback = new URL(`${begun.redirectUri}${query}`);
-    const tokens = await oidc.authorizationCodeGrant(provider, callback, checks).catch(async (error: unknown) => {
-      // A provider may accept the secret of a client only by Basic authentication, and discovery does not show that.
-      const isClientRefused =
-        error instanceof oidc.WWWAuthenticateChallengeError ||
-        (error instanceof oidc.ResponseBodyError && error.error === 'invalid_client');
-      if (!isClientRefused || access.clientSecret === '') throw error;
-      const withBasic = await discover(access, () => undefined, oidc.ClientSecretBasic(access.clientSecret));
-      return oidc.authorizationCodeGrant(withBasic, callback, checks);
-    });
-    const claims: Claims = { ...tokens.claims() };
-    const isWhole = [settings.groupsClaim, settings.nameClaim].every((name) => claimAt(claims, name) !== undefined);
-    if (isWhole || provider.serverMetadata().userinfo_endpoint === undefined) return outsideUserOf(claims, settings);
-    const more = await oidc.fetchUserInfo(provider, tokens.access_token, String(claims['sub']));
-    return outsideUserOf({ ...more, ...claims }, settings);
+    const tokens = await requestTokens(access, provider, (one) => oidc.authorizationCodeGrant(one, callback, checks));
+    const claims = await readClaims(provider, tokens, String(tokens.claims()?.sub), access.settings);
+    return { ...outsideUserOf(claims, access.settings), handle: tokens.refresh_token ?? null };
   } catch (error) {
     if (error instanceof SourceFailure) throw error;
+    if (begun.addsOfflineAccess === true && SCOPE_REFUSALS.includes(readErrorCode(error))) return null;
     throw new SourceFailure(
       'password',
       'unknown',
@@ -105,9 +112,74 @@ export async function finish(access: OidcAccess, begun: Begun, query: string): P
   }
 }
 
+interface RecheckedUser {
+  readonly subject: string;
+  readonly refreshToken: string;
+  /** Stores the next refresh token. A provider may accept each only once. */
+  readonly keepToken: (refreshToken: string) => Promise<void>;
+}
+
+/** Asks the provider about a user by using the refresh token. Throws if the provider gives no clear answer. */
+export async function recheckUser(
+  access: OidcAccess,
+  provider: Configuration,
+  { subject, refreshToken, keepToken }: RecheckedUser,
+): Promise<Verdict> {
+  const { groupsClaim, roles } = access.settings;
+  const oidc = await library();
+  let tokens: Tokens;
+  try {
+    tokens = await requestTokens(access, provider, (one) => oidc.refreshTokenGrant(one, refreshToken));
+  } catch (error) {
+    if (!GRANT_REFUSALS.includes(readErrorCode(error))) throw error;
+    return { kind: 'refused', reason: `The provider has ended the login (${readErrorCode(error)}).` };
+  }
+  if (tokens.refresh_token !== undefined) await keepToken(tokens.refresh_token);
+  if ((tokens.claims()?.sub ?? subject) !== subject)
+    return { kind: 'refused', reason: 'The provider has answered for another user.' };
+  const claims = await readClaims(provider, tokens, subject, access.settings);
+  // A refresh need not bring an ID token, and some providers name the groups nowhere else.
+  if (tokens.id_token === undefined && claimAt(claims, groupsClaim) === undefined) return { kind: 'confirmed' };
+  const role = roleOfGroups(groupsIn(claims, groupsClaim), roles);
+  return role === null
+    ? { kind: 'refused', reason: 'The user is in none of the groups that have a role here.' }
+    : { kind: 'confirmed', role };
+}
+
+/** A provider may accept the secret of a client only by Basic authentication, and discovery does not show that. */
+async function requestTokens(
+  access: OidcAccess,
+  provider: Configuration,
+  request: (provider: Configuration) => Promise<Tokens>,
+): Promise<Tokens> {
+  const oidc = await library();
+  return request(provider).catch(async (error: unknown) => {
+    const isClientRefused =
+      error instanceof oidc.WWWAuthenticateChallengeError || readErrorCode(error) === 'invalid_client';
+    if (!isClientRefused || access.clientSecret === '') throw error;
+    return request(await discover(access, () => undefined, oidc.ClientSecretBasic(access.clientSecret)));
+  });
+}
+
+async function readClaims(
+  provider: Configuration,
+  tokens: Tokens,
+  subject: string,
+  { groupsClaim, nameClaim }: OidcSettings,
+): Promise<Claims> {
+  const claims: Claims = { ...tokens.claims() };
+  const isWhole = [groupsClaim, nameClaim].every((name) => claimAt(claims, name) !== undefined);
+  if (isWhole || provider.serverMetadata().userinfo_endpoint === undefined) return claims;
+  return { ...(await (await library()).fetchUserInfo(provider, tokens.access_token, subject)), ...claims };
+}
+
+/** Returns the provider's own error code, or an empty string. */
+const readErrorCode = (error: unknown): string =>
+  error instanceof Error && 'error' in error && typeof error.error === 'string' ? error.error : '';
+
 /** Combines the library's message with the provider's own error code. */
 function describeError(error: unknown): string {
-  const said = error instanceof Error && 'error' in error && typeof error.error === 'string' ? ` (${error.error})` : '';
+  const said = readErrorCode(error) === '' ? '' : ` (${readErrorCode(error)})`;
   return `${messageOf(error)}${said}`.replace(/[\p{Cc}\p{Cf}]+/gu, ' ').slice(0, 300);
 }
 

@@ -6,7 +6,7 @@ import { Public } from '../../platform/actor/auth.decorators.js';
 import { Refuses, Shows } from '../../platform/http/openapi.js';
 import { remoteAddressOf } from '../../platform/http/remote-address.js';
 import { logInCookieOf, setLogInCookie, setSessionCookie } from '../authentication/session-cookie.js';
-import { ProviderLogIn, type Refusal } from '../sources/provider-log-in.js';
+import { type Departure, ProviderLogIn, type Refusal } from '../sources/provider-log-in.js';
 import { SessionsService } from './sessions.service.js';
 
 const CALLBACK = '/api/v1/sessions/oidc/callback';
@@ -47,12 +47,7 @@ export class ProviderSessionsController {
     if ((await this.provider.label()) === null)
       throw new DomainError('not-found', 'No OpenID Connect provider is enabled.');
     const departure = await this.provider.begin(`${request.protocol}://${request.host}${CALLBACK}`);
-    if (typeof departure === 'string') {
-      refuse(reply, departure);
-      return;
-    }
-    setLogInCookie(request, reply, departure.kept, departure.expiresAt);
-    redirect(reply, departure.to);
+    depart(request, reply, departure);
   }
 
   /** Receives the browser back from the provider and opens a cookie session. */
@@ -64,8 +59,12 @@ export class ProviderSessionsController {
     if ((await this.provider.label()) === null)
       throw new DomainError('not-found', 'No OpenID Connect provider is enabled.');
     const kept = logInCookieOf(request);
-    setLogInCookie(request, reply, '', new Date(0));
     const outside = await this.provider.finish(kept, new URL(request.url, 'http://manager.invalid').search);
+    if (typeof outside !== 'string' && 'to' in outside) {
+      depart(request, reply, outside);
+      return;
+    }
+    setLogInCookie(request, reply, '', new Date(0));
     if (typeof outside === 'string') {
       refuse(reply, outside);
       return;
@@ -80,6 +79,15 @@ export class ProviderSessionsController {
     setSessionCookie(request, reply, opened.token, opened.session.expiresAt);
     redirect(reply, PANEL);
   }
+}
+
+function depart(request: FastifyRequest, reply: FastifyReply, departure: Departure | Refusal): void {
+  if (typeof departure === 'string') {
+    refuse(reply, departure);
+    return;
+  }
+  setLogInCookie(request, reply, departure.kept, departure.expiresAt);
+  redirect(reply, departure.to);
 }
 
 const redirect = (reply: FastifyReply, to: string): void =>

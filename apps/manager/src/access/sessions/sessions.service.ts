@@ -1,14 +1,16 @@
 import { setTimeout } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
-import { In, LessThan, MoreThan } from 'typeorm';
+import { type EntityManager, In, LessThan, MoreThan } from 'typeorm';
 import { AuditService } from '../../records/audit/audit.service.js';
 import { newId } from '../../platform/common/new-id.js';
 import { Clock } from '../../platform/config/clock.js';
 import { readEntities } from '../../platform/database/prepared.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import type { Actor } from '../../platform/actor/actor.js';
+import { isTerminatedSql } from '../authentication/access-conditions.js';
 import type { Caller } from '../authentication/authenticator.js';
 import { Guesses } from '../authentication/guesses.js';
 import { lockSeconds } from '../authentication/lockout.js';
@@ -16,13 +18,13 @@ import { bearerHash, newBearer } from '../../platform/secrets/bearer.js';
 import { hashPassword, isPassword } from '../authentication/secrets.js';
 import { strangerAs } from '../authentication/stranger.js';
 import { SecondFactor } from '../second-factor/second-factor.js';
-import type { OutsideUser } from '../directory/outside-user.js';
+import type { IdentifiedUser } from '../directory/outside-user.js';
 import { DirectoryLogIn } from '../sources/directory-log-in.js';
 import { OutsideUsers } from '../sources/outside-users.js';
 import { SessionEntity, type SessionKind } from '../authentication/session.entity.js';
 import { UserEntity } from '../authentication/user.entity.js';
 import type { LogIn, LogInByLink } from './session.dto.js';
-import { redeemSignInLink } from './sign-in-links.js';
+import { type RedeemedLink, redeemSignInLink } from './sign-in-links.js';
 
 export interface OpenSession {
   readonly session: SessionEntity;
@@ -137,7 +139,7 @@ export class SessionsService {
 
   /** Opens a cookie session for a user whom the provider has authenticated, or returns the reason for refusing it. */
   async logInFromProvider(
-    outside: OutsideUser,
+    outside: IdentifiedUser,
     caller: Caller & { readonly userAgent: string },
   ): Promise<NewSession | 'name-taken' | 'disabled'> {
     const user = await this.outsideUsers.createOrUpdate('oidc', outside, caller).catch((error: unknown) => {
@@ -150,8 +152,8 @@ export class SessionsService {
 
   /** Whoever created the link has identified the customer, so no password or second factor is needed. */
   async logInByLink(input: LogInByLink, caller: Caller & { readonly userAgent: string }): Promise<NewSession> {
-    const userId = await redeemSignInLink(this.transactor.reader, input.secret, this.clock.now());
-    if (userId !== null) return this.open(userId, kindOf(input), caller, { bySignInLink: true });
+    const link = await redeemSignInLink(this.transactor.reader, input.secret, this.clock.now());
+    if (link !== null) return this.open(link.userId, kindOf(input), caller, link);
     throw new DomainError('unauthenticated', 'This sign-in link has expired or has already been used.', {
       hint: 'Get a new link, or log in with a password.',
     });
@@ -223,12 +225,13 @@ export class SessionsService {
     userId: string,
     kind: SessionKind,
     caller: Caller & { readonly userAgent: string },
-    after: object | null = null,
+    link: RedeemedLink | null = null,
   ): Promise<NewSession> {
     const now = this.clock.now();
     const token = newBearer('session');
     return this.transactor.run(async (tx) => {
       const user = await tx.findOneOrFail(UserEntity, { where: { id: userId }, lock: { mode: 'pessimistic_write' } });
+      await assertNotTerminated(tx, userId);
       await tx.query('UPDATE app_user SET failed_log_ins = 0, locked_until = NULL, last_log_in_at = $1 WHERE id = $2', [
         now,
         userId,
@@ -238,6 +241,8 @@ export class SessionsService {
         id: newId(now),
         userId,
         kind,
+        issuerId: link?.issuerId ?? null,
+        issuerTokenId: link?.issuerTokenId ?? null,
         userAgent: caller.userAgent.slice(0, 300),
         tokenHash: bearerHash(token),
         remoteAddress: caller.remoteAddress,
@@ -247,6 +252,7 @@ export class SessionsService {
       });
       await tx.insert(SessionEntity, session);
       const subject = { type: 'session', id: session.id, name: user.name };
+      const after = link && { bySignInLink: true };
       const record = { actor: strangerAs(user, caller), action: 'session.create', subject, before: null, after };
       await this.audit.append(tx, { ...record, result: 'succeeded', operationId: null });
       return { session, user: Object.assign(user, { lastLogInAt: now, lockedUntil: null }), token };
@@ -272,6 +278,12 @@ export class SessionsService {
       await this.audit.append(tx, { ...record, result: 'unauthenticated', operationId: null });
     });
   }
+}
+
+async function assertNotTerminated(tx: EntityManager, userId: string): Promise<void> {
+  const found = await rowsOf(tx, `SELECT 1 FROM app_user u WHERE id = $1 AND ${isTerminatedSql('u')}`, [userId]);
+  if (found.length === 0) return;
+  throw new DomainError('forbidden', 'This account is terminated.', { hint: 'Ask your hosting provider.' });
 }
 
 const kindOf = ({ cookie }: Pick<LogIn, 'cookie'>): SessionKind => (cookie === true ? 'cookie' : 'bearer');

@@ -1,7 +1,7 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
-import { identify } from '../directory/ldap-directory.js';
-import type { OutsideUser } from '../directory/outside-user.js';
+import { canRecheck, identify } from '../directory/ldap-directory.js';
+import type { IdentifiedUser } from '../directory/outside-user.js';
 import { SourceFailure } from '../directory/steps.js';
 import { UserSourcesService } from './user-sources.service.js';
 
@@ -23,9 +23,11 @@ export class DirectoryLogIn {
   }
 
   /** Returns null if the directory does not know the user or rejects the password. */
-  async identify(name: string, password: string): Promise<OutsideUser | null> {
+  async identify(name: string, password: string): Promise<IdentifiedUser | null> {
     try {
-      return await identify(await this.sources.ldapAccess(), { name, password }, () => undefined);
+      const access = await this.sources.ldapAccess();
+      const user = await identify(access, { name, password }, () => undefined);
+      return { ...user, handle: canRecheck(access.settings) ? name : null };
     } catch (error) {
       if (!(error instanceof SourceFailure)) throw error;
       if (error.kind === 'unknown') return null;

@@ -1,7 +1,7 @@
 import { Injectable, Logger } from '@nestjs/common';
 import { Clock } from '../../platform/config/clock.js';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
-import type { OutsideUser } from '../directory/outside-user.js';
+import type { IdentifiedUser } from '../directory/outside-user.js';
 import { type FailureKind, SourceFailure } from '../directory/steps.js';
 import { begin, type Begun, finish } from '../provider/oidc-provider.js';
 import { UserSourcesService } from './user-sources.service.js';
@@ -50,9 +50,9 @@ export class ProviderLogIn {
     return oidc.enabled ? oidc.name : null;
   }
 
-  begin(redirectUri: string): Promise<Departure | Refusal> {
+  begin(redirectUri: string, mayAddOfflineAccess = true): Promise<Departure | Refusal> {
     return this.catchRefusal(async () => {
-      const { to, begun } = await begin(await this.sources.oidcAccess(), redirectUri);
+      const { to, begun } = await begin(await this.sources.oidcAccess(), redirectUri, mayAddOfflineAccess);
       const expiresAt = new Date(this.clock.now().getTime() + LIFE_MS);
       const kept: Kept = { ...begun, endsAt: expiresAt.getTime() };
       const sealed = Buffer.from(await this.cipher.encrypt(JSON.stringify(kept)), 'base64').toString('base64url');
@@ -60,11 +60,12 @@ export class ProviderLogIn {
     });
   }
 
-  /** `query` is the query string with which the provider redirected the browser here. */
-  async finish(sealed: string | undefined, query: string): Promise<OutsideUser | Refusal> {
+  /** `query` is the query string with which the provider redirected the browser here. The login may begin again. */
+  async finish(sealed: string | undefined, query: string): Promise<IdentifiedUser | Departure | Refusal> {
     const opened = sealed === undefined ? null : await this.opened(sealed);
     if (opened === null || opened.endsAt <= this.clock.now().getTime()) return 'expired';
-    return this.catchRefusal(async () => finish(await this.sources.oidcAccess(), opened, query));
+    const user = await this.catchRefusal(async () => finish(await this.sources.oidcAccess(), opened, query));
+    return user ?? this.begin(opened.redirectUri, false);
   }
 
   private async opened(sealed: string): Promise<Kept | null> {

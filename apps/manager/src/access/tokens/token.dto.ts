@@ -38,7 +38,11 @@ export class TokenSpec {
   @IsBoolean()
   allScopes?: boolean;
 
-  /** When the token expires, in the form `YYYY-MM-DDThh:mm:ssZ`: at most one year from now. */
+  /**
+   * When the token expires, in the form `YYYY-MM-DDThh:mm:ssZ`: at most one year from now. If another token creates this
+   * one, or has issued the caller's sign-in link, a later time than that token's is shortened to it. That does not apply
+   * if that token's user has `mayRotateTokens`, or if that token comes from `directorate-manager token`.
+   */
   @ApiProperty({ format: 'date-time' })
   @IsISO8601({ strict: true, strictSeparator: true })
   expiresAt!: string;
@@ -91,6 +95,10 @@ export class TokenStatus {
 
   @ApiProperty({ description: 'Id of the owner.' })
   userId!: string;
+
+  /** The token that has created this one, or has issued its sign-in link. Revoking that token also revokes this one. */
+  @ApiProperty({ type: 'string', nullable: true })
+  parentId!: string | null;
 }
 
 export class TokenView extends TaggedObjectView {

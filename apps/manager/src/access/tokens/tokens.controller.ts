@@ -61,7 +61,7 @@ export class TokensController {
     return answerStored(reply, result, { view, status: 201, location: `/api/v1/tokens/${view.id}` });
   }
 
-  /** Revokes a token. */
+  /** Revokes a token, and the tokens that it has created. */
   @Delete(':id')
   @RequireScope('tokens:write')
   @HttpCode(204)
@@ -81,7 +81,7 @@ export class TokensController {
 
 function toTokenView(token: ApiTokenEntity): TokenView {
   const { id, name, tags, revision, createdAt, updatedAt, expiresAt, lastUsedAt, userId } = token;
-  const { allowedNetworks } = token;
+  const { allowedNetworks, parentId } = token;
   const state = expiresAt.getTime() > Date.now() ? 'active' : 'expired';
   return {
     id,
@@ -91,6 +91,6 @@ function toTokenView(token: ApiTokenEntity): TokenView {
     createdAt,
     updatedAt,
     spec: { scopes: [...scopesOfToken(token)], allScopes: token.hasAllScopes, expiresAt, allowedNetworks },
-    status: { state, lastUsedAt, userId },
+    status: { state, lastUsedAt, userId, parentId },
   };
 }

@@ -14,9 +14,9 @@ import type { Actor } from '../../platform/actor/actor.js';
 import { isUnprivileged } from '../../platform/actor/customers.js';
 import { type Scope, SCOPES } from '../../platform/actor/scopes.js';
 import { ApiTokenEntity } from '../authentication/api-token.entity.js';
-import { UserEntity } from '../authentication/user.entity.js';
 import { bearerHash, newBearer } from '../../platform/secrets/bearer.js';
 import type { CreateToken, TokensQuery } from './token.dto.js';
+import { findOrigin } from './token-origin.js';
 
 const LONGEST_LIFE_MS = 366 * 86_400_000;
 /** For customers and viewers. */
@@ -83,6 +83,8 @@ export class TokensService {
       action: 'token.create',
       title: `Create the token ${input.name}`,
       work: async (tx) => {
+        // This locks the user, so simultaneous requests do not count the same tokens.
+        const { parent, issuerId } = await findOrigin(tx, actor);
         if (isUnprivileged(actor)) await assertBelowMaximum(tx, actor.userId);
         if (await tx.existsBy(ApiTokenEntity, { userId: actor.userId, name: input.name })) throw nameTaken(input.name);
         const object = await tx.save(
@@ -93,8 +95,11 @@ export class TokensService {
             scopes,
             hasAllScopes,
             allowedNetworks,
+            parentId: parent?.id ?? null,
+            issuerId,
+            isIssuedOnHost: false,
             tokenHash: bearerHash(secret),
-            expiresAt,
+            expiresAt: parent !== null && parent.expiresAt < expiresAt ? parent.expiresAt : expiresAt,
             lastUsedAt: null,
             tags: input.tags ?? [],
           }),
@@ -105,7 +110,7 @@ export class TokensService {
     return { result, secret };
   }
 
-  /** Revokes a token: it stops working at once. */
+  /** Revokes a token at once, together with the tokens that it has created. */
   remove(actor: Actor, id: string, precondition: Precondition, dryRun: boolean): Promise<ChangeResult<ApiTokenEntity>> {
     return this.changes.store({
       actor,
@@ -164,8 +169,6 @@ export class TokensService {
 }
 
 async function assertBelowMaximum(tx: EntityManager, userId: string): Promise<void> {
-  // Simultaneous requests would otherwise all count the same tokens.
-  await tx.findOne(UserEntity, { where: { id: userId }, lock: { mode: 'for_no_key_update' } });
   if ((await tx.countBy(ApiTokenEntity, { userId })) < TOKENS_MAX) return;
   throw new DomainError('conflict', `You already have ${TOKENS_MAX} tokens, which is the limit.`, {
     hint: 'Revoke tokens that have expired or that you no longer need.',

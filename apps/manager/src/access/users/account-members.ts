@@ -3,7 +3,6 @@ import { DomainError } from '#libs/errors';
 import { requireAccount } from '../../accounts/model/account.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { AccessGrantEntity } from '../authentication/access-grant.entity.js';
-import { ApiTokenEntity } from '../authentication/api-token.entity.js';
 import type { UserEntity } from '../authentication/user.entity.js';
 
 /**
@@ -31,9 +30,8 @@ export async function assignAccount(tx: EntityManager, user: UserEntity, named?:
 }
 
 /** Whoever manages accounts may have logged in as this user, and must not follow it out of its account. */
-export async function releaseLogin(tx: EntityManager, user: UserEntity, hasNewPassword: boolean): Promise<void> {
+export function releaseLogin(user: UserEntity, hasNewPassword: boolean): void {
   if (!hasNewPassword)
     throw invalidInput([{ pointer: '/password', message: 'must be replaced when a user leaves an account' }]);
   user.email = '';
-  await tx.delete(ApiTokenEntity, { userId: user.id });
 }

@@ -11,10 +11,18 @@ export function toUserView(user: UserEntity, account: string | null): UserView {
     revision,
     createdAt,
     updatedAt,
-    spec: { displayName: user.displayName, email: user.email, role: user.role, enabled: user.isEnabled, account },
+    spec: {
+      displayName: user.displayName,
+      email: user.email,
+      role: user.role,
+      enabled: user.isEnabled,
+      mayRotateTokens: user.mayRotateTokens,
+      account,
+    },
     status: {
       lastLogInAt: user.lastLogInAt,
       lockedUntil: user.lockedUntil,
+      confirmedUntil: user.confirmedUntil,
       mustChangePassword: user.mustChangePassword,
       hasSecondFactor: user.totpConfirmedAt !== null,
       origin: user.origin,
@@ -24,7 +32,20 @@ export function toUserView(user: UserEntity, account: string | null): UserView {
 
 /** The fields of a user that the audit log records. */
 export function auditedUser(user: UserEntity): object {
-  const { name, displayName, email, role, isEnabled, mustChangePassword, tags, origin, accountId } = user;
+  const { name, displayName, email, role, isEnabled, mustChangePassword, tags, origin, accountId, mayRotateTokens } =
+    user;
   const hasSecondFactor = user.totpConfirmedAt !== null;
-  return { name, displayName, email, role, isEnabled, mustChangePassword, hasSecondFactor, tags, origin, accountId };
+  return {
+    name,
+    displayName,
+    email,
+    role,
+    isEnabled,
+    mustChangePassword,
+    hasSecondFactor,
+    tags,
+    origin,
+    accountId,
+    mayRotateTokens,
+  };
 }

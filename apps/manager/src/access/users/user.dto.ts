@@ -39,6 +39,11 @@ export class UserSpec {
   @IsBoolean()
   enabled?: boolean;
 
+  /** Lets the user's tokens create tokens that outlive them, so that a program can replace its own token. */
+  @Optional()
+  @IsBoolean()
+  mayRotateTokens?: boolean;
+
   /** The account that this user is a login of, or null. Such a user is a customer who manages the account's sites. */
   @ApiPropertyOptional({ type: 'string', nullable: true, example: null })
   @Nullable()
@@ -67,6 +72,11 @@ export class UserSpecPatch {
   @IsBoolean()
   enabled?: boolean;
 
+  /** Lets the user's tokens create tokens that outlive them, so that a program can replace its own token. */
+  @Optional()
+  @IsBoolean()
+  mayRotateTokens?: boolean;
+
   /** The account that this user is a login of, or null. Such a user is a customer who manages the account's sites. */
   @ApiPropertyOptional({ type: 'string', nullable: true, example: null })
   @Nullable()
@@ -92,7 +102,7 @@ export class CreateUser {
 }
 
 export class PatchUser {
-  /** A new password set by an admin; the user is asked to change it. */
+  /** A new password set by an admin. It ends the user's sessions and tokens, and the user is asked to change it. */
   @Optional()
   @NewPassword()
   @ApiPropertyOptional()
@@ -132,6 +142,12 @@ export class UserStatus {
   /** When the lockout after too many failed logins ends; null if the user is not locked. */
   lockedUntil!: Date | null;
 
+  /**
+   * The sessions and tokens of an LDAP or OpenID Connect user work until this time. It moves with each login, and each
+   * time that the source confirms the user. Null for local users.
+   */
+  confirmedUntil!: Date | null;
+
   mustChangePassword!: boolean;
 
   /** Whether login requires a code in addition to the password. */
@@ -154,6 +170,8 @@ export class UserSpecView {
   role!: UserRole;
 
   enabled!: boolean;
+
+  mayRotateTokens!: boolean;
 
   @ApiProperty({ type: 'string', nullable: true })
   account!: string | null;

@@ -11,6 +11,7 @@ import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { type ListRules, type Page, paginate } from '../../platform/http/lists/paginate.js';
 import type { OperationSubject } from '../../records/operations/operation.js';
 import type { Actor } from '../../platform/actor/actor.js';
+import { revokeCredentials } from '../authentication/revoke-credentials.js';
 import { hashPassword, isPassword } from '../authentication/secrets.js';
 import { SessionEntity } from '../authentication/session.entity.js';
 import { UserEntity } from '../authentication/user.entity.js';
@@ -71,6 +72,7 @@ export class UsersService {
           displayName: input.spec.displayName ?? '',
           email: input.spec.email ?? '',
           isEnabled: input.spec.enabled ?? true,
+          mayRotateTokens: input.spec.mayRotateTokens ?? false,
           mustChangePassword: true,
           tags: input.tags ?? [],
         });
@@ -105,16 +107,16 @@ export class UsersService {
         if (passwordHash !== null) assertManagedLocally(user, 'password', '/password');
         if (displayName !== undefined) user.displayName = displayName;
         if (role !== undefined) user.role = role;
-        if (user.accountId !== null && input.spec?.account === null)
-          await releaseLogin(tx, user, passwordHash !== null);
+        if (user.accountId !== null && input.spec?.account === null) releaseLogin(user, passwordHash !== null);
         await assignAccount(tx, user, input.spec?.account);
         if (hasNewEmail) user.email = email;
         if (enabled !== undefined) user.isEnabled = enabled;
         if (enabled === true) Object.assign(user, { failedLogIns: 0, lockedUntil: null });
+        user.mayRotateTokens = input.spec?.mayRotateTokens ?? user.mayRotateTokens;
         if (input.tags !== undefined) user.tags = input.tags;
         if (passwordHash !== null) {
           Object.assign(user, { passwordHash, mustChangePassword: true, failedLogIns: 0, lockedUntil: null });
-          await tx.delete(SessionEntity, { userId: id });
+          await revokeCredentials(tx, id);
         }
         const object = await tx.save(user);
         await assertAdminRemains(tx);

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
 import { hashPassword } from '../../access/authentication/secrets.js';
-import { SessionEntity } from '../../access/authentication/session.entity.js';
+import { revokeCredentials } from '../../access/authentication/revoke-credentials.js';
 import { UserEntity } from '../../access/authentication/user.entity.js';
 import { createSignInLink, type SignInLink } from '../../access/sessions/sign-in-links.js';
 import { newLocalUser } from '../../access/authentication/new-user.js';
@@ -71,7 +71,7 @@ export class AccountLogins {
           const message = `The account ${account.name} has no enabled login${name === undefined ? '' : ` ${name}`}.`;
           throw new DomainError('conflict', message, { hint: 'Add one with "directorate accounts save-login".' });
         }
-        const link = await createSignInLink(tx, user, this.clock.now());
+        const link = await createSignInLink(tx, user, actor, this.clock.now());
         return {
           subject: { type: 'account', id: accountId, name: account.name },
           before: null,
@@ -102,7 +102,7 @@ function unchanged(object: UserEntity): Changed<UserEntity> {
 async function setPassword(tx: EntityManager, user: UserEntity, passwordHash: string): Promise<Changed<UserEntity>> {
   const before = auditedUser(user);
   Object.assign(user, { passwordHash, mustChangePassword: false, failedLogIns: 0, lockedUntil: null });
-  await tx.delete(SessionEntity, { userId: user.id });
+  await revokeCredentials(tx, user.id);
   const object = await tx.save(user);
   return { ...unchanged(object), before, after: { ...auditedUser(object), hasNewPassword: true } };
 }

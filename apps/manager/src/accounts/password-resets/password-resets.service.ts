@@ -3,7 +3,7 @@ import type { EntityManager } from 'typeorm';
 import { DomainError, messageOf } from '#libs/errors';
 import type { Caller } from '../../access/authentication/authenticator.js';
 import { hashPassword } from '../../access/authentication/secrets.js';
-import { SessionEntity } from '../../access/authentication/session.entity.js';
+import { revokeCredentials } from '../../access/authentication/revoke-credentials.js';
 import { strangerAs } from '../../access/authentication/stranger.js';
 import { UserEntity } from '../../access/authentication/user.entity.js';
 import { Clock } from '../../platform/config/clock.js';
@@ -78,7 +78,7 @@ export class PasswordResets implements BeforeApplicationShutdown {
       // The lockout also limits the guesses of a second factor, which access to the mailbox must not renew.
       if (user.totpConfirmedAt === null) Object.assign(user, { failedLogIns: 0, lockedUntil: null });
       await tx.save(Object.assign(user, { passwordHash, mustChangePassword: false }));
-      await tx.delete(SessionEntity, { userId: user.id });
+      await revokeCredentials(tx, user.id);
       await this.record(tx, 'user.reset-password', login, caller);
       return user.name;
     });

@@ -9,6 +9,7 @@ import { etagOf, IfMatch, type Precondition } from '../../platform/http/headers/
 import { Changes, Creates, Refuses, Shows } from '../../platform/http/openapi.js';
 import { NotificationTrialView, NotificationView, PatchNotification } from './notification.dto.js';
 import { NotificationService } from './notification.service.js';
+import { ResetMailer } from './reset-mailer.js';
 import { NotificationTrial } from './trial.js';
 import { NotificationTrialQuery } from './ways.dto.js';
 
@@ -17,6 +18,7 @@ import { NotificationTrialQuery } from './ways.dto.js';
 @Controller('api/v1/alarms/notification')
 export class NotificationController {
   constructor(
+    private readonly resetMailer: ResetMailer,
     private readonly notification: NotificationService,
     private readonly trial: NotificationTrial,
   ) {}
@@ -45,6 +47,7 @@ export class NotificationController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<NotificationView> {
     const result = await this.notification.patch(actor, spec, precondition, query.dryRun);
+    if (!query.dryRun && spec.mail !== undefined) this.resetMailer.pinSoon(result.object.mail);
     return answerStored(reply, result, { view: await this.notification.view(result.object), status: 200 });
   }
 

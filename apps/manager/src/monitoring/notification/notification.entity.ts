@@ -1,5 +1,6 @@
 import { Column, Entity } from 'typeorm';
 import type { MailTlsMode } from '#libs/contracts';
+import type { MailServerProof } from '#libs/notify';
 import { VersionedEntity } from '../../platform/database/versioned.entity.js';
 
 /** The id of the only row. The row is created when the settings are first changed. */
@@ -14,6 +15,8 @@ export interface MailServer {
   /** Absent means `auto`. */
   readonly tls?: MailTlsMode;
   readonly ca?: string;
+  /** What the server showed after it was saved. Password reset links go only to a server that shows it again. */
+  readonly proof?: MailServerProof;
   readonly login?: { readonly userName: string; readonly sealedPassword: string };
 }
 

@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { recordIfCredentialHolder } from '../../fleet/backups/backup-destination.entity.js';
 import { CommandAnswers } from '../../fleet/commands/command-answers.js';
 import { CommandQueues } from '../../fleet/commands/command-queues.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -29,6 +30,7 @@ export class ForgetMachine {
   async forget({ id, name }: Machine): Promise<void> {
     await this.access.revoke(id).catch(() => undefined);
     await this.queues.forget(id).catch(() => undefined);
+    await recordIfCredentialHolder(this.transactor.reader, id);
     await this.transactor.run(async (tx) => {
       await this.answers.cancelAllOf(tx, id, `${name} was removed.`);
       await this.states.retire(tx, id);

@@ -5,15 +5,17 @@ import type { EntityManager } from 'typeorm';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
+import { ObservationStore } from '../../fleet/observations/observation-store.js';
 import { listSingleMailServices } from '../../mail/model/mail-placement.js';
 import { type ShutdownForecast, ShutdownForecasts } from '../outages/shutdown-forecasts.js';
 
-/** Works out what the cluster would lose without a node, or without its director role. */
+/** Works out what the cluster would lose without a node, or without some of its roles. */
 @Injectable()
 export class RemovalImpact {
   constructor(
     private readonly machines: MachineRepository,
     private readonly forecasts: ShutdownForecasts,
+    private readonly observations: ObservationStore,
   ) {}
 
   /**
@@ -29,15 +31,32 @@ export class RemovalImpact {
       ...(await keptStores(tx, machine.id)),
       ...(await keptDatabaseServices(tx, machine.id)),
       ...(await listSingleMailServices(tx, machine.id)).map((name) => `no node runs the mail service ${name}`),
+      ...this.waitingMail(machine),
       ...(await rolesAndVote(tx, machine.id, forecast)),
     ];
     if (losses.length > 0) throw refusal(machine.name, losses, forecast.hazards);
   }
 
-  /** Requires the node's name as confirmation if the cluster's last director gives up its director role. */
-  async assertDirectorRemains(tx: EntityManager, machine: Machine, confirm: string | undefined): Promise<void> {
-    const losses = confirm === machine.name ? [] : await this.lastDirector(tx, machine);
+  /** Requires the node's name as confirmation if something is lost when the node keeps only these roles. */
+  async assertRolesConfirmed(
+    tx: EntityManager,
+    machine: Machine,
+    roles: Machine['roles'],
+    confirm: string | undefined,
+  ): Promise<void> {
+    if (confirm === machine.name) return;
+    const losses = [
+      ...(roles.includes('director') ? [] : await this.lastDirector(tx, machine)),
+      ...(roles.includes('app-server') ? [] : this.waitingMail(machine)),
+    ];
     if (losses.length > 0) throw refusal(machine.name, losses);
+  }
+
+  /** An old report counts too, because the spool of a node that is down is sent when the node returns. */
+  private waitingMail({ id, name, roles }: Machine): string[] {
+    const count = this.observations.getLatest(id)?.report.php?.waitingMails ?? 0;
+    if (count === 0 || !roles.includes('app-server')) return [];
+    return [`the sites' outgoing mail that waits on ${name} is never delivered (messages: ${count})`];
   }
 
   private async lastDirector(tx: EntityManager, { id, roles }: Machine): Promise<string[]> {

@@ -10,8 +10,8 @@ const flag = ({ value }: { value: unknown }): unknown =>
 export class ConfirmQuery extends ChangeQuery {
   /**
    * The node's name, as a confirmation. It is required if the removal takes away the last real server of a service, the
-   * last director of the cluster, or a candidate or voter of a writer role. It is also required to start a maintenance
-   * while the cluster cannot spare the node.
+   * last director of the cluster, a candidate or voter of a writer role, or an app server on which outgoing mail waits.
+   * It is also required to start a maintenance while the cluster cannot spare the node.
    */
   @Optional()
   @IsName()

@@ -13,6 +13,7 @@ import { TaskHandler } from '../tasks/task-handler.js';
 import { TaskPace } from '../tasks/task-pace.js';
 import { EmptyNode } from './empty-node.js';
 import { ForgetMachine } from './forget-machine.js';
+import { RevokedNodes } from './revoked-nodes.js';
 import { TakeOut } from './take-out.js';
 
 export const REMOVE_STEPS = [
@@ -36,6 +37,7 @@ export class RemoveNodeTask extends TaskHandler {
     private readonly emptying: EmptyNode,
     private readonly takingOut: TakeOut,
     private readonly forgetting: ForgetMachine,
+    private readonly revokedNodes: RevokedNodes,
     private readonly machineWait: MachineWait,
     private readonly machines: MachineRepository,
     private readonly outbox: CommandOutbox,
@@ -57,6 +59,7 @@ export class RemoveNodeTask extends TaskHandler {
       else await this.step(operationId, 'leave', () => this.leave(operationId, machine));
       await this.step(operationId, 'revoke', () => this.forgetting.forget(machine));
     }
+    await this.revokedNodes.announce(input.name);
     await this.operations.succeed(operationId, { nodeId: machineId, forced: input.force });
   }
 

@@ -4,6 +4,7 @@ import { DomainError } from '#libs/errors';
 import type { JoinKey } from '#libs/join-key';
 import type { EntityManager } from 'typeorm';
 import type { Scope, UserRole } from '../../platform/actor/scopes.js';
+import { hasAccessSql } from '../../access/authentication/access-conditions.js';
 import { Clock } from '../../platform/config/clock.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -70,7 +71,8 @@ export class JoinRequestRepository {
       tx,
       `UPDATE join_token SET used_at = $2 WHERE token_hash = $1 AND used_at IS NULL AND expires_at > $2
        RETURNING id, created_by AS "createdBy",
-         (SELECT role FROM app_user WHERE app_user.id = created_by ->> 'userId' AND app_user.is_enabled) AS role,
+         (SELECT role FROM app_user WHERE app_user.id = created_by ->> 'userId' AND ${hasAccessSql('app_user', '$2')})
+           AS role,
          (SELECT scopes FROM api_token
           WHERE api_token.id = created_by ->> 'tokenId' AND api_token.expires_at > $2) AS scopes`,
       [hash, this.clock.now()],

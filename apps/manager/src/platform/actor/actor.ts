@@ -21,6 +21,9 @@ export interface Actor extends OperationActor {
   readonly traceId: string;
 }
 
+/** Names the session or the token of a request, so that it can be checked again later. */
+export type CredentialIds = Pick<Actor, 'sessionId' | 'tokenId'>;
+
 /** The part of an actor that is stored with operations and in the audit log. */
 export function recordedActor(actor: Actor): OperationActor {
   const { userId, userName, tokenId, tokenName } = actor;

@@ -1,6 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable, Logger } from '@nestjs/common';
-import { type CaFiles, createCa, isDue, issueServerCertificate, nodeServerName } from '#libs/pki';
+import {
+  type CaFiles,
+  certificateFacts,
+  createCa,
+  createRevocationList,
+  isDue,
+  issueServerCertificate,
+  nodeServerName,
+} from '#libs/pki';
 import { Clock } from '../../platform/config/clock.js';
 import { SEALED } from '../../platform/secrets/seal-mark.js';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
@@ -37,13 +45,8 @@ export class ArbiterAuthority {
     const [present, now] = [papers[machineId], this.clock.now()];
     if (present !== undefined && isDeepStrictEqual(present.addresses, addresses) && !isDue(present.certificatePem, now))
       return present;
-    const caKeyPem = await this.cipher.decrypt(authority.caKeyPem.slice(SEALED.length));
-    if (caKeyPem === null) {
-      this.logger.error(
-        "The arbiter's CA key was encrypted with a different secrets.key: restore that file from a backup.",
-      );
-      return present;
-    }
+    const caKeyPem = await this.decryptKey(authority);
+    if (caKeyPem === null) return present;
     const { certificatePem, keyPem } = await issueServerCertificate({
       caPem: authority.caPem,
       caKeyPem,
@@ -53,5 +56,37 @@ export class ArbiterAuthority {
       dnsNames: [nodeServerName(machineId, id)],
     });
     return { certificatePem, keyPem: SEALED + (await this.cipher.encrypt(keyPem)), addresses };
+  }
+
+  /**
+   * Replaces the record's credentials with `papers`, and revokes every certificate that was issued to a node which is
+   * not in `nodeIds`. A node that only stops voting keeps its certificate, which it needs to hand its roles over.
+   */
+  async replaceCredentials(
+    record: ArbiterRecord,
+    papers: ArbiterRecord['papers'],
+    nodeIds: ReadonlySet<string>,
+  ): Promise<ArbiterRecord> {
+    const issued = { ...record.issued };
+    for (const [machineId, { certificatePem }] of [record.papers, papers].flatMap((one) => Object.entries(one))) {
+      const isListed = record.issued !== undefined && record.papers[machineId]?.certificatePem === certificatePem;
+      if (!isListed) issued[certificateFacts(certificatePem).serialNumber] = machineId;
+    }
+    const orphans = Object.entries(issued).flatMap(([serial, machineId]) => (nodeIds.has(machineId) ? [] : serial));
+    const revoked = [...new Set([...(record.revoked ?? []), ...orphans])];
+    const next = { ...record, papers, issued };
+    const caKeyPem = record.revocations?.count === revoked.length ? null : await this.decryptKey(record.authority);
+    if (caKeyPem === null) return next;
+    const listPem = await createRevocationList({ caPem: record.authority.caPem, caKeyPem }, revoked, this.clock.now());
+    return { ...next, revoked, revocations: { count: revoked.length, listPem } };
+  }
+
+  private async decryptKey({ caKeyPem }: CaFiles): Promise<string | null> {
+    const key = await this.cipher.decrypt(caKeyPem.slice(SEALED.length));
+    if (key === null)
+      this.logger.error(
+        "The arbiter's CA key was encrypted with a different secrets.key: restore that file from a backup.",
+      );
+    return key;
   }
 }

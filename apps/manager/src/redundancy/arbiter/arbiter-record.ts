@@ -15,6 +15,10 @@ export interface ArbiterRecord extends Omit<ArbiterSection, 'tls'> {
   readonly authority: CaFiles;
   /** The credentials of voters and candidates, by node id. */
   readonly papers: Readonly<Record<string, ArbiterCredentials>>;
+  /** The node of each certificate that has been issued, by serial number. A renewal leaves the former one valid. */
+  readonly issued?: Readonly<Record<string, string>>;
+  /** The serial numbers in `revocations`. */
+  readonly revoked?: readonly string[];
 }
 
 export async function readArbiter(tx: EntityManager): Promise<ArbiterRecord | null> {

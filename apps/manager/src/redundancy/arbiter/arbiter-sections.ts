@@ -8,6 +8,7 @@ import { isFresh } from '../../fleet/observations/freshness.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
 import { newId } from '../../platform/common/new-id.js';
 import { Clock } from '../../platform/config/clock.js';
+import { preparedRows } from '../../platform/database/prepared.js';
 import { type RoleDefinition, RoleSources } from '../sources/role-sources.js';
 import { ArbiterAuthority } from './arbiter-authority.js';
 import { type ArbiterRecord, type ArbiterCredentials, readArbiter, writeArbiter } from './arbiter-record.js';
@@ -35,13 +36,15 @@ export class ArbiterSections {
     const next = await this.next(tx, present, await this.sources.read(tx, context), context);
     if (isPublished && !isDeepStrictEqual(present, next)) await writeArbiter(tx, next);
     if (next === null) return new Map();
-    const { authority, papers, ...record } = next;
+    const { authority, papers, issued: _issued, revoked: _revoked, revocations, ...record } = next;
     const electionSeconds = electionSecondsFor(await this.sources.readLeaseSeconds(tx));
     const shared = electionSeconds === 1 ? record : { ...record, electionSeconds };
     const partnerships = await partnershipsOf(tx, machinesOf(next.voters, context));
     return new Map(
       Object.entries(papers).map(([machineId, { certificatePem, keyPem }]) => {
-        const arbiter: ArbiterSection = { ...shared, tls: { caPem: authority.caPem, certificatePem, keyPem } };
+        const canRevoke = context.machines.some(({ id, messages }) => id === machineId && messages >= 5);
+        const tls = { caPem: authority.caPem, certificatePem, keyPem };
+        const arbiter: ArbiterSection = { ...shared, ...(canRevoke && revocations && { revocations }), tls };
         const partnership = partnerships.get(machineId);
         return [machineId, partnership === undefined ? { arbiter } : { arbiter, partnership }];
       }),
@@ -75,7 +78,9 @@ export class ArbiterSections {
       const own = await this.authority.credentialsOf(record, id, voter?.addresses ?? []);
       if (own !== undefined) papers[id] = own;
     }
-    return { ...record, generation, voters, founders, papers };
+    // A node that is leaving is not among the machines of the context, but may still have to hand over a role.
+    const nodeIds = new Set((await preparedRows<{ id: string }>(tx, 'SELECT id FROM machine')).map(({ id }) => id));
+    return { ...(await this.authority.replaceCredentials(record, papers, nodeIds)), generation, voters, founders };
   }
 
   private async found(voters: Voter[]): Promise<ArbiterRecord> {

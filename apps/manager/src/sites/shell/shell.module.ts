@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { AuthModule } from '../../access/authentication/auth.module.js';
 import { CertificatesModule } from '../../fleet/certificates/certificates.module.js';
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { DatabaseModule } from '../../platform/database/database.module.js';
@@ -14,6 +15,7 @@ import { SiteRuns } from './site-runs.service.js';
 /** The shells of sites, and the commands that are run in their sandboxes through the API. */
 @Module({
   imports: [
+    AuthModule,
     DatabaseModule,
     IdempotencyModule,
     AuditModule,

@@ -1,4 +1,4 @@
-import { Injectable } from '@nestjs/common';
+import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import {
   MEMBER_PATHS,
   SITE_RUN_LIMITS,
@@ -9,11 +9,16 @@ import {
   type SiteRunRequest,
 } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
+import { AccessWatch } from '../../access/authentication/access-watch.js';
 import { NodeCalls } from '../../fleet/certificates/node-calls.js';
 import type { Machine } from '../../fleet/machines/machine.js';
-import type { Actor } from '../../platform/actor/actor.js';
+import { MachineRepository } from '../../fleet/machines/machine.repository.js';
+import { type Actor, type CredentialIds, mayDo } from '../../platform/actor/actor.js';
+import { objectName } from '../../platform/actor/granted-object.js';
+import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
 import { newId } from '../../platform/common/new-id.js';
 import { Clock } from '../../platform/config/clock.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { IdempotencyService } from '../../platform/idempotency/idempotency.service.js';
@@ -24,9 +29,17 @@ import { SiteServers } from '../core/site-servers.js';
 import { SitesService } from '../core/sites.service.js';
 import type { SiteRunView, StartSiteRun } from './site-run.dto.js';
 
-interface KnownRun {
+/** What the manager needs, also after its restart, to kill a command whose user has lost access. */
+interface StoredRun {
   readonly subject: OperationSubject;
   readonly userId: string;
+  readonly credential: CredentialIds;
+  /** The command was started with a grant on the site. */
+  readonly needsShell: boolean;
+  readonly machineId: string;
+}
+
+interface KnownRun extends StoredRun {
   readonly machine: Machine;
   forgetAtMs: number;
   isBeingRead: boolean;
@@ -46,7 +59,7 @@ const AUDITED_PROGRAM_LENGTH = 200;
  * passwords, so the manager stores none of them.
  */
 @Injectable()
-export class SiteRuns {
+export class SiteRuns implements OnApplicationBootstrap {
   private readonly runs = new Map<string, KnownRun>();
 
   constructor(
@@ -57,7 +70,21 @@ export class SiteRuns {
     private readonly idempotency: IdempotencyService,
     private readonly transactor: Transactor,
     private readonly clock: Clock,
+    private readonly access: AccessWatch,
+    private readonly machines: MachineRepository,
   ) {}
+
+  async onApplicationBootstrap(): Promise<void> {
+    const rows = await rowsOf<{ id: string; run: StoredRun; forgetAt: Date }>(
+      this.transactor.reader,
+      'SELECT id, run, forget_at AS "forgetAt" FROM site_run WHERE forget_at > $1',
+      [this.clock.now()],
+    );
+    for (const { id, run, forgetAt } of rows) {
+      const machine = await this.machines.find(run.machineId);
+      if (machine !== null) this.track(id, run, machine, forgetAt);
+    }
+  }
 
   async start(actor: Actor, siteId: string, input: StartSiteRun): Promise<SiteRunView> {
     const site = await this.sites.get(siteId);
@@ -82,15 +109,14 @@ export class SiteRuns {
     });
     const nowMs = this.clock.now().getTime();
     for (const [id, run] of this.runs) if (run.forgetAtMs < nowMs) this.runs.delete(id);
-    const forgetAtMs = nowMs + timeoutSeconds * 1000 + KEEP_MS;
-    this.runs.set(runId, {
-      subject,
-      userId: actor.userId,
-      machine,
-      forgetAtMs,
-      isBeingRead: false,
-      isEndAudited: false,
-    });
+    const forgetAt = new Date(nowMs + timeoutSeconds * 1000 + KEEP_MS);
+    const { userId, sessionId, tokenId } = actor;
+    const run = { subject, userId, credential: { sessionId, tokenId }, needsShell, machineId: machine.id };
+    this.track(runId, run, machine, forgetAt);
+    await this.transactor.reader.query(
+      'WITH old AS (DELETE FROM site_run WHERE forget_at < $4) INSERT INTO site_run VALUES ($1, $2, $3)',
+      [runId, JSON.stringify(run), forgetAt, new Date(nowMs)],
+    );
     return { id: runId, node: machine.name };
   }
 
@@ -116,11 +142,26 @@ export class SiteRuns {
     await this.recordEnd(actor, runId, run, { reason: 'cancelled' });
   }
 
+  private track(runId: string, stored: StoredRun, machine: Machine, forgetAt: Date): void {
+    const run = { ...stored, machine, forgetAtMs: forgetAt.getTime(), isBeingRead: false, isEndAudited: false };
+    this.runs.set(runId, run);
+    this.access.watch({
+      credential: run.credential,
+      isOver: () => run.isEndAudited || run.forgetAtMs < this.clock.now().getTime(),
+      isEntitled: (actor) => mayDo(actor, 'sites:write', run.needsShell ? objectName('site', run.subject.id) : null),
+      end: async () => {
+        // The node refuses only if the command has already ended.
+        await this.call(machine, { action: 'cancel', runId });
+        await this.recordEnd(SYSTEM_ACTOR, runId, run, { reason: 'revoked' });
+      },
+    });
+  }
+
   private getOwn(actor: Actor, siteId: string, runId: string): KnownRun {
     const run = this.runs.get(runId);
     if (run?.subject.id === siteId && run.userId === actor.userId) return run;
     throw new DomainError('not-found', `You have no command ${runId} on this site.`, {
-      hint: 'The manager forgets a command five minutes after its end, and when it restarts.',
+      hint: 'The manager forgets a command five minutes after its end.',
     });
   }
 
@@ -151,6 +192,7 @@ export class SiteRuns {
     if (run.isEndAudited) return;
     await this.record(actor, 'site.run-end', run.subject, { runId, node: run.machine.name, ...ending });
     run.isEndAudited = true;
+    await this.transactor.reader.query('DELETE FROM site_run WHERE id = $1', [runId]);
     run.forgetAtMs = this.clock.now().getTime() + KEEP_MS;
   }
 

@@ -204,24 +204,34 @@ export class ArbiterPart implements MachinePart {
     [this.observed, this.probes] = [observed, probes];
     if (isNews) this.options.onChange();
     await this.restartIfOutdated(config, probes);
+    if (config.self === undefined) return;
+    await this.options.server
+      .enforceRevocations()
+      .catch((error: unknown) =>
+        this.options.log.warn('could not close the connections of removed nodes to etcd', { error: messageOf(error) }),
+      );
   }
 
   /**
-   * Restarts etcd with a changed election timeout. Each voter waits for its turn, and the wait starts again whenever a
-   * voter is missing, so the majority stays. Two voters have none to spare, and keep their timeouts until etcd starts.
+   * Restarts etcd with a changed election timeout, or with its first revocation list. Each voter waits for its turn,
+   * and the wait starts again whenever a voter is missing, so the majority stays. Two voters have none to spare, and
+   * restart only if a revoked certificate would otherwise stay valid.
    */
   private async restartIfOutdated({ section, machineId }: ArbiterConfig, probes: readonly VoterProbe[]): Promise<void> {
     const { server, clock, log } = this.options;
     const votingIds = new Set(probes.flatMap(({ path, status }) => (status?.isVoting === true ? path.machineId : [])));
     const turn = section.voters.findIndex((voter) => voter.machineId === machineId) + 1;
-    if (turn === 0 || !server.hasOutdatedTimes() || votingIds.size < Math.max(VOTERS_NEEDED, section.voters.length)) {
+    const ignoresRevocations = turn > 0 && (await server.ignoresRevocations());
+    const isUrgent = ignoresRevocations && (section.revocations?.count ?? 0) > 0;
+    const votersNeeded = Math.max(isUrgent ? 0 : VOTERS_NEEDED, section.voters.length);
+    if (turn === 0 || !(ignoresRevocations || server.hasOutdatedTimes()) || votingIds.size < votersNeeded) {
       this.restartDueMs = null;
       return;
     }
     this.restartDueMs ??= clock.monotonicMs() + turn * RESTART_TURN_MS;
     if (clock.monotonicMs() < this.restartDueMs) return;
     this.restartDueMs = null;
-    log.info('restarting etcd because the outage tolerance has changed its election timeout');
+    log.info('restarting etcd, because it needs another election timeout or a revocation list');
     await this.mutex
       .run(() => server.stop().then(() => server.run(this.self())))
       .catch((error: unknown) => log.warn('could not restart etcd', { error: messageOf(error) }));

@@ -2,16 +2,25 @@ import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, readdir, readFile, rename, rm, stat, symlink, writeFile } from 'node:fs/promises';
+import { createConnection } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { connect } from 'node:tls';
+import { connect, type TLSSocket } from 'node:tls';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ARBITER_PORTS, type ArbiterSection, observedArbiter, type Voter } from '#libs/contracts';
 import { VoterPaths } from '#libs/etcd';
 import { BackgroundProcesses, SpawnRunner } from '#libs/host';
 import { suspend } from '#libs/testing';
-import { type CaFiles, createCa, fingerprintOf, issueServerCertificate, nodeServerName } from '#libs/pki';
+import {
+  type CaFiles,
+  certificateFacts,
+  createCa,
+  createRevocationList,
+  fingerprintOf,
+  issueServerCertificate,
+  nodeServerName,
+} from '#libs/pki';
 import { readOffset } from '#libs/redundancy';
 import { systemClock } from '../../shared/clock.js';
 import { Log } from '../../shared/log.js';
@@ -41,6 +50,7 @@ class Machine {
   /** Only one version of etcd is installed, so an older one is only reported. */
   pretendedVersion: string | undefined;
   electionSeconds: number | undefined;
+  revocations: ArbiterSection['revocations'];
 
   constructor(name: string, host: number) {
     this.voter = { machineId: ulid(), name, addresses: [`${NETWORK}.${host}`, `${NETWORK}.${host + 100}`] };
@@ -75,7 +85,11 @@ class Machine {
   }
 
   async reconcile(): Promise<void> {
-    const arbiter = this.section && { ...this.section, electionSeconds: this.electionSeconds };
+    const arbiter = this.section && {
+      ...this.section,
+      electionSeconds: this.electionSeconds,
+      revocations: this.revocations,
+    };
     await this.arbiter.part.reconcile({ machineId: this.voter.machineId, sections: { arbiter } });
   }
 
@@ -233,6 +247,47 @@ describe('the arbiter on real etcd', { timeout: 120_000 }, () => {
     await expect(readMembers(new VoterPaths(await d.sectionOf([a, b, c], 2, await newCa())))).rejects.toThrow(
       'no majority',
     );
+  });
+
+  it('refuses a revoked certificate on both ports, also on an open connection', { timeout: 300_000 }, async () => {
+    const revoke = async (...serials: string[]): Promise<void> => {
+      const revocations = { count: serials.length, listPem: await createRevocationList(ca, serials, new Date()) };
+      for (const one of machines) one.revocations = revocations;
+    };
+    const open = (tls: ArbiterSection['tls'], port: number): TLSSocket => {
+      const [host, { certificatePem: cert, keyPem: key }] = [`${NETWORK}.1`, tls];
+      const socket = createConnection({ host, port, localAddress: `${NETWORK}.50` });
+      return connect({ socket, host, ca: ca.caPem, cert, key }).on('error', () => undefined);
+    };
+    const isAnswered = (socket: TLSSocket): Promise<boolean> =>
+      new Promise((resolve) => {
+        if (socket.destroyed) resolve(false);
+        socket
+          .setMaxListeners(0)
+          .once('data', () => resolve(true))
+          .once('close', () => resolve(false));
+        socket.write('GET /version HTTP/1.1\r\nHost: etcd\r\n\r\n');
+      });
+    const askAll = (sockets: TLSSocket[]): Promise<boolean[]> => Promise.all(sockets.map(isAnswered));
+    const openBoth = ({ tls }: ArbiterSection) => [open(tls, ARBITER_PORTS.client), open(tls, ARBITER_PORTS.peer)];
+    const [removed, other] = [await d.sectionOf([a, b, c], 2), await d.sectionOf([a, b, c], 2)];
+
+    // These voters run without a list, as they do after an upgrade.
+    await revoke();
+    for (const one of [a, b, c])
+      await soon(async () => expect(await readFile(`/proc/${await one.pid()}/cmdline`, 'utf8')).toContain('crl-file'));
+    await seated([a, b, c]);
+    const [pid, earlier] = [await a.pid(), openBoth(removed)];
+    expect(await askAll(earlier)).toEqual([true, true]);
+
+    await revoke(certificateFacts(removed.tls.certificatePem).serialNumber);
+    await soon(async () => expect(await askAll(openBoth(removed))).toEqual([false, false]));
+    await soon(async () => expect(await askAll(earlier)).toEqual([false, false]));
+    const allowed = openBoth(other);
+    expect(await askAll(allowed)).toEqual([true, true]);
+    for (const socket of allowed) socket.destroy();
+    await seated([a, b, c]);
+    expect(await a.pid()).toBe(pid);
   });
 
   it('restarts etcd with a new election timeout, but only while no other voter is missing', async () => {

@@ -1,10 +1,11 @@
-import { access, chmod, mkdir, readdir, rename, rm } from 'node:fs/promises';
+import { access, chmod, mkdir, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { ARBITER_PORTS, type ArbiterSection, type Voter } from '#libs/contracts';
 import { type BackgroundProcess, type ProcessUser, writeWhole } from '#libs/host';
 import { createDaemonHome, Daemon, type DaemonContext } from '../../daemons/daemon.js';
 import { throwFirstFailure } from '../../machine-state/part.js';
 import { isMissing, type StateDirectory } from '../../shared/state-directory.js';
 import { createEtcdProbe } from './etcd-probe.js';
+import { ENFORCED_REVOCATIONS, EtcdRevocations } from './etcd-revocations.js';
 import { asUser, etcdUser, handOver } from './etcd-user.js';
 import { ETCD_ENV, ETCD_PROGRAM, hasEtcd } from './installed-etcd.js';
 import { type Peer, peerOf, urlsOf } from './membership-plan.js';
@@ -17,6 +18,8 @@ export interface EtcdServerOptions extends DaemonContext {
 const [ID, CA, DATA, DISCARDED] = ['arbiter-id', 'ca.pem', 'data', 'discarded'];
 /** Certificate and key in one file. etcd reads it for each connection, so a renewal is atomic and needs no restart. */
 const OWN = 'own.pem';
+/** The revocation list, which etcd also reads for each connection. It refuses all of them if the file is missing. */
+const CRL = 'revoked.pem';
 /** The election timeout in seconds with which etcd was last started. Release 0.2 always used one second. */
 const ELECTION = 'election-seconds';
 const STOP_SECONDS = 3;
@@ -29,6 +32,7 @@ const HERE = '/proc/self/cwd';
 /** A private etcd instance, separate from the distribution's service. It keeps running while the agent is stopped. */
 export class EtcdServer {
   private readonly daemon: Daemon;
+  private readonly revocations: EtcdRevocations;
   private section: ArbiterSection | null = null;
   private self: Voter | null = null;
   private user: ProcessUser | null = null;
@@ -39,6 +43,7 @@ export class EtcdServer {
 
   constructor(private readonly options: EtcdServerOptions) {
     const { path } = options.folder;
+    this.revocations = new EtcdRevocations(options.folder, options.clock);
     // The restart after an update is up to `ArbiterPart`, because the voters must take turns.
     this.daemon = new Daemon(createDaemonHome(path, options), {
       name: 'etcd',
@@ -56,11 +61,16 @@ export class EtcdServer {
   }
 
   async prepare(section: ArbiterSection): Promise<void> {
-    const { id, tls, electionSeconds = 1 } = section;
+    const { id, tls, revocations, electionSeconds = 1 } = section;
     const { folder } = this.options;
     if (!hasEtcd()) throw new Error('this node is a voter, but etcd is not installed: apt install etcd-server');
     if (this.arbiterId !== id) await this.remove();
-    const files = { [ID]: id, [CA]: tls.caPem, [OWN]: `${tls.certificatePem}\n${tls.keyPem}` };
+    const files = {
+      [ID]: id,
+      [CA]: tls.caPem,
+      [OWN]: `${tls.certificatePem}\n${tls.keyPem}`,
+      ...(revocations && { [CRL]: revocations.listPem }),
+    };
     this.arbiterId = id;
     this.section = section;
     this.electionSeconds.wanted = electionSeconds;
@@ -79,6 +89,19 @@ export class EtcdServer {
   /** etcd reads its election timeout only when it starts. */
   hasOutdatedTimes(): boolean {
     return this.electionSeconds.started !== this.electionSeconds.wanted;
+  }
+
+  /** An etcd that was started without a revocation list, as release 0.4 did, needs a restart to read one. */
+  async ignoresRevocations(): Promise<boolean> {
+    const process = this.section?.revocations === undefined ? null : await this.findProcess();
+    if (process === null) return false;
+    const command = await readFile(`/proc/${process.pid}/cmdline`, 'utf8').catch(() => '');
+    return command.includes('--data-dir=') && !command.includes('--client-crl-file=');
+  }
+
+  async enforceRevocations(): Promise<void> {
+    if (this.section !== null && this.self !== null)
+      await this.revocations.enforce(this.section, listOwnLoopback(this.self));
   }
 
   findProcess(): Promise<BackgroundProcess | null> {
@@ -134,15 +157,15 @@ export class EtcdServer {
         await folder.write(ELECTION, String(this.electionSeconds.started)).catch(() => undefined);
       }
       this.user = await etcdUser();
-      if (this.user !== null) await handOver(this.user, ...[CA, OWN, DATA].map((name) => folder.pathOf(name)));
+      const owned = [CA, OWN, DATA, ...(this.section?.revocations === undefined ? [] : [CRL])];
+      if (this.user !== null) await handOver(this.user, ...owned.map((name) => folder.pathOf(name)));
     }
     throwFirstFailure(await this.daemon.run());
   }
 
   private argsFor(self: Voter, peers: readonly Peer[], state: 'new' | 'existing', clientPort: number): string[] {
-    // Listen on all addresses, because etcd exits if a listed one is missing at its start. Agents that share a host use
-    // only their own loopback addresses.
-    const listened = self.addresses.every((address) => address.startsWith('127.')) ? self.addresses : ['0.0.0.0'];
+    // Listen on all addresses, because etcd exits if a listed one is missing at its start.
+    const listened = listOwnLoopback(self).length > 0 ? self.addresses : ['0.0.0.0'];
     const flags = {
       name: self.machineId,
       'data-dir': `${HERE}/${DATA}`,
@@ -162,6 +185,7 @@ export class EtcdServer {
       'auto-compaction-mode': 'revision',
       'auto-compaction-retention': 1000,
       'snapshot-count': 5000,
+      ...(this.section?.revocations && { 'client-crl-file': `${HERE}/${CRL}`, 'peer-crl-file': `${HERE}/${CRL}` }),
       logger: 'zap',
       // etcd logs many warnings a second while a peer is down.
       'log-level': 'error',
@@ -190,11 +214,15 @@ export class EtcdServer {
   async remove(): Promise<void> {
     if (this.arbiterId === null) return;
     await this.forget();
-    for (const name of [ELECTION, OWN, CA, ID]) await this.options.folder.remove(name);
+    for (const name of [ELECTION, ENFORCED_REVOCATIONS, CRL, OWN, CA, ID]) await this.options.folder.remove(name);
     this.electionSeconds.started = 1;
     this.arbiterId = null;
   }
 }
+
+/** Agents that share a host use only their own loopback addresses. The list is empty for any other voter. */
+const listOwnLoopback = ({ addresses }: Voter): readonly string[] =>
+  addresses.every((address) => address.startsWith('127.')) ? addresses : [];
 
 const argsOf = (prefix: string, flags: object): string[] =>
   Object.entries(flags).map(([flag, value]) => `${prefix}${flag}=${String(value)}`);

@@ -8,6 +8,10 @@ require __DIR__ . '/common.php';
 
 const SESSION_COOKIE = '__Secure-database';
 const HOW_TO_OPEN = 'Choose "Open database" in the hosting panel.';
+const MANAGER_UNREACHABLE = 'This server cannot reach the hosting panel. Try again in a minute.';
+const CHECK_SECONDS = 60;
+/** How long after its last check a session outlasts an outage of the manager. */
+const OUTAGE_SECONDS = 150;
 
 // The token is in the link's fragment, so no log gets it, and a link preview cannot use it up.
 const SUBMIT_TOKEN = <<<'HTML'
@@ -52,7 +56,7 @@ function redeem_link(mixed $token): never
         exit_with_page(403, 'This link has expired', 'A link works once, within one minute. ' . HOW_TO_OPEN, SUBMIT_TOKEN);
     }
     $login = decrypt_ticket('session', $answer['session'] ?? null)
-        ?? exit_with_page(503, 'The database cannot be opened', 'This server cannot reach the hosting panel. Try again in a minute.', SUBMIT_TOKEN);
+        ?? exit_with_page(503, 'The database cannot be opened', MANAGER_UNREACHABLE, SUBMIT_TOKEN);
     set_session_cookie($login['site'], $answer['session']);
     header("Location: /{$login['site']}/?" . http_build_query(['username' => $login['site'], 'db' => $login['database']]), true, 303);
     exit;
@@ -87,8 +91,28 @@ function prepare_session(): void
     $_SESSION['pwds'] = ['server' => ['' => [LOGIN['site'] => 'unused']]];
     $_GET['username'] = LOGIN['site'];
     unset($_GET['server'], $_POST['auth'], $_COOKIE['adminer_permanent']);
-    // Without this cookie, each browser would ask adminer.org for the newest version.
-    $_COOKIE['adminer_version'] = '0';
+    // Unless PHP takes this cookie as true, each page reads the newest version from a file that all users share, and
+    // each browser asks adminer.org.
+    $_COOKIE['adminer_version'] = '1';
+}
+
+/** Ends the session once the user who has opened it has lost access to the site (ADR 0066). */
+function require_access(): void
+{
+    $age = time() - ($_SESSION['checkedAt'] ?? 0);
+    // A manager of release 0.4 names no holder.
+    if (!isset(LOGIN['holder']) || ($age >= 0 && $age < CHECK_SECONDS)) {
+        return;
+    }
+    [$status] = isset($_SESSION['hasEnded']) ? [401] : call_manager('/api/v1/database-sessions/check', ['holder' => LOGIN['holder']]);
+    if ($status === 204) {
+        $_SESSION['checkedAt'] = time();
+    } elseif ($status === 401) {
+        $_SESSION['hasEnded'] = true;
+        exit_with_page(403, 'The session has ended', HOW_TO_OPEN);
+    } elseif (abs($age) > OUTAGE_SECONDS) {
+        exit_with_page(503, 'The database cannot be opened', MANAGER_UNREACHABLE);
+    }
 }
 
 /** Adminer calls this after it has loaded every driver but that of MariaDB. */
@@ -132,4 +156,9 @@ function adminer_object(): object
 define('LOGIN', require_login());
 ini_set('mysqli.default_socket', read_settings()['databaseSockets'][LOGIN['serviceId']] ?? '/nonexistent');
 prepare_session();
+require_access();
+if (($_GET['script'] ?? null) === 'version') {
+    // Adminer would store the request's data unchecked, in a file that all users share.
+    exit_with_page(403, 'The version cannot be stored', 'Your hosting provider updates Adminer.');
+}
 require '/usr/share/adminer/adminer.php';

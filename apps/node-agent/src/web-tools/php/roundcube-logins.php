@@ -2,12 +2,13 @@
 
 use function Directorate\read_settings;
 
-/** Limits wrong passwords for each client, and ties a user's contacts and sessions to the site of the mailbox. */
+/** Limits wrong passwords for each client, and ties a user's contacts and sessions to the site and generation of the mailbox. */
 class logins extends rcube_plugin
 {
-    // The mail service sees only the app server, and blocks it for a mailbox after ten wrong passwords.
+    // The mail service sees only the app server, so it leaves the limits for webmail's clients to this plugin.
     private const FAILURES_PER_MAILBOX = 5;
     private const FAILURES_PER_CLIENT = 30;
+    private const PASSWORD_CHECK_SECONDS = 30;
 
     private string $attemptId = '';
 
@@ -17,7 +18,9 @@ class logins extends rcube_plugin
         $this->add_hook('authenticate', [$this, 'admit']);
         $this->add_hook('login_after', fn () => $this->forget_attempt());
         $this->add_hook('login_failed', fn ($login) => $login['code'] === rcmail::ERROR_STORAGE ? $this->forget_attempt() : null);
-        $this->add_hook('storage_connect', fn () => ['host' => read_settings()['mailServer']['address']]);
+        ['address' => $host, 'loginPrefix' => $prefix] = read_settings()['mailServer'];
+        $this->add_hook('storage_connect', fn ($login) => ['host' => $host, 'user' => $prefix . $login['user']]);
+        $this->add_hook('smtp_connect', fn () => ['smtp_user' => "$prefix%u"]);
     }
 
     public function end_unfit_session(): array
@@ -25,7 +28,7 @@ class logins extends rcube_plugin
         if (!isset($_SESSION['user_id'])) {
             return [];
         }
-        $isRevoked = self::find_site($_SESSION['username']) !== $_SESSION['storage_host'];
+        $isRevoked = self::find_host($_SESSION['username']) !== $_SESSION['storage_host'] || self::is_password_outdated();
         // The panel's link names a mailbox, and must not show the one that was opened before it.
         $isForOther = array_keys($_GET) === ['_user'] && $_GET['_user'] !== $_SESSION['username'];
         if (!$isRevoked && !$isForOther) {
@@ -38,22 +41,35 @@ class logins extends rcube_plugin
     public function admit(array $login): array
     {
         $address = rcube_utils::idn_to_ascii(mb_strtolower($login['user']));
-        $site = self::find_site($address);
-        if (!$login['valid'] || $site === null) {
+        $host = self::find_host($address);
+        if (!$login['valid'] || $host === null) {
             return ['abort' => true];
         }
         if (!$this->record_attempt($address)) {
             $this->forget_attempt();
             return ['abort' => true, 'error' => rcmail::ERROR_RATE_LIMIT];
         }
-        // Roundcube identifies a user by name and host. So a later owner of the domain does not inherit the contacts.
-        return ['host' => "ssl://$site:" . read_settings()['mailServer']['imapPort']];
+        // Roundcube identifies a user by name and host. So a later user of the address does not inherit the contacts.
+        return ['host' => "ssl://$host:" . read_settings()['mailServer']['imapPort']];
     }
 
     /** Returns null if the site is suspended or does not exist. */
-    private static function find_site(string $address): ?string
+    private static function find_host(string $address): ?string
     {
-        return read_settings()['sitesByDomain'][explode('@', $address, 2)[1] ?? ''] ?? null;
+        $site = read_settings()['sitesByDomain'][explode('@', $address, 2)[1] ?? ''] ?? null;
+        $generation = read_settings()['generations'][strtoupper($site ?? '') . " $address"] ?? null;
+        return $generation === null ? $site : "$site-$generation";
+    }
+
+    /** Contacts and settings need no IMAP connection, so their pages would not notice a new password or a removal. */
+    private static function is_password_outdated(): bool
+    {
+        if (abs(time() - ($_SESSION['password_checked_at'] ?? 0)) < self::PASSWORD_CHECK_SECONDS) {
+            return false;
+        }
+        $_SESSION['password_checked_at'] = time();
+        $rcmail = rcmail::get_instance();
+        return !$rcmail->storage_connect() && $rcmail->get_storage()->conn->resultcode === 'AUTHENTICATIONFAILED';
     }
 
     /** Returns whether the client is within its limits. Attempts count from their start, so parallel ones count, too. */

@@ -18,6 +18,7 @@ export const people = {
     states: {
       active: 'Active',
       disabled: 'Disabled',
+      unconfirmed: 'No access until the next login',
       locked: 'Locked out',
       oneTime: 'One-time password',
     },
@@ -35,6 +36,8 @@ export const people = {
     edit: 'Edit',
     editTitle: (name: string) => `Edit ${name}`,
     save: 'Save',
+    rotation: 'Allow token rotation',
+    rotationHelp: 'For a program that replaces its own token. A token can then create tokens that outlive it.',
     grants: 'Grants',
     password: 'New one-time password',
     disable: 'Disable',
@@ -45,8 +48,7 @@ export const people = {
     disableTitle: (name: string) => `Disable ${name}?`,
     disableWhy: 'The user cannot log in, and their tokens stop working, until you enable the user again.',
     passwordTitle: (name: string) => `Create a new one-time password for ${name}?`,
-    passwordWhy:
-      'All of the user’s sessions end, and any lockout is lifted. Their tokens are suspended until they log in and choose a new password.',
+    passwordWhy: 'The user’s sessions end, their tokens are revoked, and any lockout is lifted.',
     passwordMake: 'Create password',
     resetTitle: (name: string) => `Reset the second factor of ${name}?`,
     resetWhy:
@@ -98,7 +100,8 @@ export const people = {
     used: 'Last used',
     revoke: 'Revoke',
     revokeTitle: (name: string) => `Revoke ${name}?`,
-    revokeWhy: 'All requests with this token will be refused. This cannot be undone, but you can create a new token.',
+    revokeWhy:
+      'This token, and the tokens that it has created, will be refused. This cannot be undone, but you can create a new token.',
     lastUse: (when: string) => `It was last used ${when}.`,
     neverUsed: 'It was never used.',
     revoked: 'Token revoked',

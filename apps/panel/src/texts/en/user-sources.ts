@@ -33,7 +33,7 @@ export const userSources = {
       userFilter: '{name} is replaced with the name entered at login.',
       nameAttribute: 'Usually uid, or sAMAccountName in Active Directory.',
       userDn:
-        'Without a bind DN, users bind as themselves, for example as {name}@example.org. Leave empty to search for the user first.',
+        'Users bind as themselves, for example as {name}@example.org. Set a bind DN too, so that removed users are noticed.',
       groupAttribute: 'Usually memberOf.',
       groupBaseDn: 'Groups are also searched for under this DN. Leave empty to use only the group attribute.',
       groupFilter: '{dn} is replaced with the user’s DN, and {name} with the user name.',

@@ -1,4 +1,4 @@
-import { FormGroup, Radio } from '@patternfly/react-core';
+import { Checkbox, FormGroup, Radio } from '@patternfly/react-core';
 import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
@@ -103,7 +103,8 @@ export function EditUser({ user, onClose, onSaved }: EditUserProps): ReactElemen
   const [displayName, setDisplayName] = useState(user.spec.displayName);
   const [role, setRole] = useState<Role>(user.spec.role);
   const [email, setEmail] = useState(user.spec.email);
-  const { dialog, patchOf } = useTwoEditors(user, { spec: { displayName, role, email } });
+  const [mayRotateTokens, setMayRotateTokens] = useState(user.spec.mayRotateTokens);
+  const { dialog, patchOf } = useTwoEditors(user, { spec: { displayName, role, email, mayRotateTokens } });
   const send = (attempt: Attempt): Promise<User> => answerOf(api.PATCH('/api/v1/users/{id}', { ...patchOf(attempt) }));
   return (
     <FormDialog
@@ -117,6 +118,13 @@ export function EditUser({ user, onClose, onSaved }: EditUserProps): ReactElemen
       <TextField label={t.displayName} pointer="/spec/displayName" value={displayName} onChange={setDisplayName} />
       <RoleChoice role={role} onChange={setRole} />
       {role === 'customer' && <EmailField value={email} onChange={setEmail} />}
+      <Checkbox
+        id="token-rotation"
+        label={t.rotation}
+        description={t.rotationHelp}
+        isChecked={mayRotateTokens}
+        onChange={(_event, isChecked) => setMayRotateTokens(isChecked)}
+      />
     </FormDialog>
   );
 }

@@ -20,6 +20,13 @@ export function UserState({ user }: { user: User }): ReactElement {
       </Label>
     );
   }
+  if (user.status.confirmedUntil !== null && Date.parse(user.status.confirmedUntil) <= Date.now()) {
+    return (
+      <Label isCompact variant="outline" icon={<BanIcon />}>
+        {t.states.unconfirmed}
+      </Label>
+    );
+  }
   if (isLockedOut(user)) {
     return (
       <>
