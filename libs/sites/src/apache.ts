@@ -8,8 +8,14 @@ import { word } from './word.js';
 
 /** Both are privileged, so that no site can listen in the place of another site's Apache. */
 export const APACHE_PORTS = { http: 591, https: 592 } as const;
-/** The headers in which nginx proves that a request is its own, and names the visitor. */
-export const APACHE_HEADERS = { key: 'X-Directorate-Key', client: 'X-Directorate-Client' } as const;
+/** The headers in which nginx proves that a request is its own, and names the visitor and a file that may be sent. */
+export const APACHE_HEADERS = {
+  key: 'X-Directorate-Key',
+  client: 'X-Directorate-Client',
+  readable: 'X-Directorate-Readable',
+} as const;
+/** Where nginx checks the file that Apache names in `X-Directorate-File`, and repeats the request. */
+export const CHECK_FILE_LOCATION = '@directorate_apache_file';
 /** Matches the names of PHP files, and of the copies that editors leave of them. */
 export const PHP_SOURCE = String.raw`\.(ph(p[0-9s]?|tml|ar)|inc)([~.][^/]*)?\z`;
 
@@ -31,6 +37,28 @@ const renderHasLinks = (home: string, root: string): string =>
     .split('/')
     .map((_name, index, names) => `-L '${home}/${names.slice(0, index + 1).join('/')}'`)
     .join(' || ');
+
+/**
+ * Apache runs as the owner of the files and cannot test their modes. So it sends only the file that nginx has named as
+ * readable for `www-data`. An nginx that still has the configuration of release 0.4 names none.
+ */
+function renderModeCheck(): string {
+  const readable = `req_novary('${APACHE_HEADERS.readable}')`;
+  const isUnchecked = [
+    `%{REQUEST_FILENAME} !~ /^proxy:/ && -n ${readable} && ${readable} != '-' . base64(%{REQUEST_FILENAME})`,
+    `-z reqenv('${PUBLIC_VARIABLE}') && -z resp('X-Accel-Redirect')`,
+    '(-f %{REQUEST_FILENAME} || -d %{REQUEST_FILENAME} && %{REQUEST_STATUS} == 200)',
+  ].join(' && ');
+  // nginx would add these headers of the first response to those of the second.
+  const repeated = ['Accept-Ranges', 'Cache-Control', 'Content-Disposition', 'Expires', 'Set-Cookie'];
+  const isRedirected = `"expr=-n resp('X-Directorate-File')"`;
+  return `# The lines of this section come after those of all .htaccess files.
+<If "true">
+  Header set X-Directorate-File "expr=%{base64:%{REQUEST_FILENAME}}" "expr=${isUnchecked}"
+  Header set X-Accel-Redirect ${CHECK_FILE_LOCATION} ${isRedirected}
+${repeated.map((name) => `  Header unset ${name} ${isRedirected}`).join('\n')}
+</If>`;
+}
 
 /** Renders the configuration of one site's Apache. The launcher starts it as the site's user, with the log open. */
 export function renderApache(site: SiteApache, places: WebPlaces): string {
@@ -80,6 +108,7 @@ DocumentRoot ${root}
 RemoteIPHeader ${APACHE_HEADERS.client}
 RemoteIPInternalProxy 127.0.0.0/8
 ProxyFCGISetEnvIf true !HTTP_X_DIRECTORATE_KEY
+ProxyFCGISetEnvIf true !HTTP_X_DIRECTORATE_READABLE
 # Apache passes links in the document root on to PHP, which would keep running the old release after a deployment.
 ProxyFCGISetEnvIf "${renderHasLinks(home, root)}" PHP_VALUE "opcache.revalidate_path=1"
 <Directory />
@@ -112,6 +141,7 @@ Header set X-Accel-Redirect /.directorate-closed "expr=%{REQUEST_FILENAME} =~ m#
   SetHandler none
   Header always set X-Accel-Redirect /.directorate-none
 </If>
+${renderModeCheck()}
 ${renderApacheAreas(site)}
 <VirtualHost ${address}:${APACHE_PORTS.http}>
   ServerName http://localhost:80

@@ -1,6 +1,11 @@
 export { APACHE_PORTS, apacheAddressOf, apacheCertificateOf, renderApache } from './apache.js';
 export * from './domain-input.js';
-export { type AccessRules, NO_RULES, translateHtaccess } from './htaccess/rules.js';
+export { type Decision, decideAccess } from './htaccess/decide.js';
+export { MAX_FILE_BYTES as MAX_HTACCESS_BYTES } from './htaccess/directives.js';
+export { ADDRESSES_PREFIX, HOST_NAMES_VARIABLE } from './htaccess/host-names.js';
+export { isApplicationFile } from './htaccess/passenger.js';
+export type { CheckedRequest } from './htaccess/request.js';
+export { closeDirectory, compileHtaccess, type HtaccessRules } from './htaccess/rules.js';
 export { type ExaminedHtaccess, examineHtaccessFiles } from './htaccess/examine.js';
 export { inheritHtaccess } from './htaccess/inherit.js';
 export {
@@ -11,6 +16,8 @@ export {
   parseErrorLine,
   parsePhpLine,
 } from './log-lines.js';
+export { isSameForCachedPage } from './nginx-cache.js';
+export { CHECK_HEADERS, checkerSocketOf, type CheckQuestion, parseCheckQuestion } from './nginx-checker.js';
 export { renderStoreNginx, storeNginxNameOf } from './nginx-files.js';
 export { renderFrontNginx } from './nginx-front.js';
 export { storeSocketOf, storeSocketsOf } from './nginx-hop.js';

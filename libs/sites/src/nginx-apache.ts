@@ -1,7 +1,9 @@
-import { APACHE_HEADERS, APACHE_PORTS, apacheAddressOf } from './apache.js';
+import { APACHE_HEADERS, APACHE_PORTS, apacheAddressOf, CHECK_FILE_LOCATION } from './apache.js';
 import { LOGIN_HEADERS } from './apache-requests.js';
+import { ASK_CHECKER, SET_CHECKED_PATH } from './nginx-checker.js';
 import { FORWARDED_VISITOR as visitor, HOP_HEADERS } from './nginx-hop.js';
 import { HIDDEN_PATH, keyOf, LIMIT_REQUESTS } from './nginx-paths.js';
+import { renderErrorPages } from './nginx-site-pages.js';
 import { PAGES } from './pages.js';
 import type { WebPlaces, WebSite } from './site.js';
 import { word } from './word.js';
@@ -25,8 +27,8 @@ export function renderApacheProxy(sites: readonly WebSite[], places: WebPlaces):
     ...proxied.map((site) => `  ${site.name} ${valueOf(site)};`),
     '}',
   ];
-  const maps = String.raw`# nginx itself answers for closed and hidden paths, and after an X-Accel-Redirect.
-map "$directorate_closed$upstream_status:$uri" $directorate_apache_path {
+  const maps = String.raw`# nginx itself answers for hidden paths, and after an X-Accel-Redirect.
+map "$upstream_status:$uri" $directorate_apache_path {
   volatile;
   default 1;
   "~^[^:]" "";
@@ -46,19 +48,14 @@ map ${visitor.scheme} $directorate_apache_port {
   default ${APACHE_PORTS.http};
   https ${APACHE_PORTS.https};
 }`;
-  const rule = `  if ($directorate_apache) {
-    rewrite ^ /.directorate-apache last;
-  }
-  location = /.directorate-apache {
-    internal;
-    if (!-d ${word(places.www)}/$directorate_user) {
-      return 503 '${PAGES.unavailable}';
-    }
+  const passToApache = `${ASK_CHECKER}
+    ${renderErrorPages(403, 502, 504)}
     proxy_pass ${visitor.scheme}://$directorate_apache_address:$directorate_apache_port$request_uri;
     proxy_http_version 1.1;
     proxy_set_header Host $http_host;
     proxy_set_header ${APACHE_HEADERS.key} $directorate_apache_key;
     proxy_set_header ${APACHE_HEADERS.client} ${visitor.address};
+    proxy_set_header ${APACHE_HEADERS.readable} -$directorate_readable;
     proxy_set_header ${HOP_HEADERS.visit} "";
     proxy_set_header ${LOGIN_HEADERS.area} $directorate_area;
     proxy_set_header ${LOGIN_HEADERS.user} $directorate_login;
@@ -68,7 +65,27 @@ map ${visitor.scheme} $directorate_apache_port {
     ${LIMIT_REQUESTS}
     proxy_read_timeout 300s;
     proxy_buffers 16 16k;
-    proxy_buffer_size 64k;
+    proxy_buffer_size 64k;`;
+  const rule = `  if ($directorate_apache) {
+    ${SET_CHECKED_PATH}
+    rewrite ^ /.directorate-apache last;
+  }
+  location = /.directorate-apache {
+    internal;
+    if (!-d ${word(places.www)}/$directorate_user) {
+      return 503 '${PAGES.unavailable}';
+    }
+    ${passToApache}
+  }
+  # Apache has come to another file than the requested one. It sends that file when its mode has been checked, too.
+  location ${CHECK_FILE_LOCATION} {
+    set $directorate_apache_file $upstream_http_x_directorate_file;
+    if ($directorate_apache_file = "") {
+      return 403;
+    }
+    proxy_pass_request_body off;
+    proxy_set_header Content-Length "";
+    ${passToApache}
   }`;
   return {
     maps: [

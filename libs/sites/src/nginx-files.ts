@@ -2,19 +2,13 @@ import { PHP_SOURCE } from './apache.js';
 import { COMPRESSED_MEDIA_TYPES, LARGE_FILE_EXTENSIONS, MORE_MEDIA_TYPES } from './media-types.js';
 import { renderApacheProxy } from './nginx-apache.js';
 import { renderCachePermit } from './nginx-cache.js';
+import { ASK_CHECKER, END_HIT_CHECK, renderChecker, SET_CHECKED_PATH } from './nginx-checker.js';
 import { FORWARDED_VISITOR, HOP_HEADERS, renderMainContext, storeSocketOf, tableSize } from './nginx-hop.js';
 import { countLogins, renderPasswords } from './nginx-passwords.js';
-import {
-  GO_TO_MISSING,
-  HIDDEN_PATH,
-  keyOf,
-  LIMIT_REQUESTS,
-  PATH_LOCATIONS,
-  REFUSE_CLOSED,
-  renderPathMaps,
-} from './nginx-paths.js';
+import { HIDDEN_PATH, keyOf, LIMIT_REQUESTS, PATH_LOCATIONS, renderPathMaps } from './nginx-paths.js';
 import { renderErrorPages, renderSitePages } from './nginx-site-pages.js';
 import { toCgiName } from './nginx-visitor.js';
+import { HIT_CHECK_HEADER } from './page-cache.js';
 import { PAGES } from './pages.js';
 import type { WebPlaces, WebSite } from './site.js';
 import { word } from './word.js';
@@ -46,14 +40,17 @@ const FASTCGI_PARAMETERS: Readonly<Record<string, string>> = {
   REMOTE_USER: '$directorate_login if_not_empty',
   // PHP would mistake the Proxy header for the HTTP_PROXY variable.
   HTTP_PROXY: '""',
-  ...Object.fromEntries(Object.values(HOP_HEADERS).map((name) => [toCgiName(name), '"" if_not_empty'])),
+  ...Object.fromEntries(
+    [...Object.values(HOP_HEADERS), HIT_CHECK_HEADER].map((name) => [toCgiName(name), '"" if_not_empty']),
+  ),
 };
 
 /**
  * Sends the requested file. try_files would open it twice, which is slow on NFS, and would take an unreadable file for a
  * missing one. The error pages are recursive, because the index file of a directory passes through here a second time.
  */
-const SEND_FILE = `default_type application/octet-stream;
+const SEND_FILE = `${ASK_CHECKER}
+    default_type application/octet-stream;
     expires $directorate_expires;
     log_not_found off;
     error_page 403 = @directorate_forbidden;
@@ -61,15 +58,26 @@ const SEND_FILE = `default_type application/octet-stream;
     error_page 405 = @directorate_other_method;
     recursive_error_pages on;`;
 
+/** Refuses what an `.htaccess` denies, in a location that has no other reason to answer 403. */
+const REFUSE_CLOSED = `${ASK_CHECKER}
+    error_page 403 = /.directorate-closed;
+    recursive_error_pages on;`;
+
+/** Ends a location by treating the path as one without a file. A `return` would come before the checker is asked. */
+const GO_TO_MISSING = `${REFUSE_CLOSED}
+    root /.directorate-none;
+    disable_symlinks off;
+    try_files /none @directorate_missing;`;
+
 /** Refuses a file that exists. Otherwise the path may be a page of the application, such as /wiki/.NET. */
-const renderNeverServed = (passToApache: string): string => `if (-e $request_filename) {
+const renderNeverServed = (passToApache: string): string => `${SET_CHECKED_PATH}
+    if (-e $request_filename) {
       rewrite ^ /.directorate-none last;
     }
-    if ($directorate_closed) {
-      rewrite ^ /.directorate-closed last;
-    }
     ${passToApache}
-    ${GO_TO_MISSING}`;
+    error_page 418 = @directorate_no_file;
+    recursive_error_pages on;
+    return 418;`;
 
 /** Names the nginx of a store, and its files. */
 export const storeNginxNameOf = (store: string): string => `nginx-store-${store}`;
@@ -83,7 +91,8 @@ export function renderStoreNginx(store: string, sites: readonly WebSite[], place
   const permit = renderCachePermit(sites, places);
   const passwords = renderPasswords(sites, places);
   const pages = renderSitePages(sites);
-  const rules = [...passwords.rule, ...permit.rule, ...pages.rule, ...apache.rule];
+  const checker = renderChecker(store, sites, places);
+  const rules = [...checker.rule, ...passwords.rule, ...permit.rule, ...pages.rule, ...apache.rule];
   return [
     ...head(places, store, sites.length + countLogins(sites)),
     ...FORWARDED_VISITOR.lines,
@@ -96,6 +105,7 @@ export function renderStoreNginx(store: string, sites: readonly WebSite[], place
     ...sites.flatMap(({ user, keepsFilesOpen }) => (keepsFilesOpen === true ? [`  "GET ${word(user)}" 1;`] : [])),
     '}',
     ...renderPathMaps(sites),
+    ...checker.maps,
     ...apache.maps,
     ...permit.maps,
     ...passwords.maps,
@@ -191,6 +201,7 @@ ${rules.join('\n')}
     ${neverServed}
   }
   location ~ [^/]\\.php(/|\\z) {
+    ${SET_CHECKED_PATH}
     ${REFUSE_CLOSED}
     if ($directorate_site ~ " paused ") {
       return 503 '${PAGES.unavailable}';
@@ -201,11 +212,11 @@ ${rules.join('\n')}
     fastcgi_split_path_info (?s)^(.+?\\.php)(/.*)?\\z;
     error_page 418 = @directorate_no_script;
     ${renderErrorPages(502, 504)}
-    recursive_error_pages on;
     # $fastcgi_script_name would keep its value after a rewrite.
     if (!-f $document_root$directorate_file) {
       return 418;
     }
+    ${END_HIT_CHECK}
     ${LIMIT_REQUESTS}
     fastcgi_pass unix:${run}/doors/$directorate_user.sock;
   }
@@ -215,6 +226,11 @@ ${rules.join('\n')}
     if (-f $document_root$directorate_file) {
       rewrite ^ /.directorate-closed last;
     }
+    error_page 418 = @directorate_no_file;
+    recursive_error_pages on;
+    return 418;
+  }
+  location @directorate_no_file {
     ${GO_TO_MISSING}
   }
   # Never serve PHP source files that are not executed.
@@ -222,12 +238,12 @@ ${rules.join('\n')}
     ${neverServed}
   }
   location ~* \\.(${LARGE_FILE_EXTENSIONS.join('|')})\\z {
-    ${REFUSE_CLOSED}
+    ${SET_CHECKED_PATH}
     aio threads;
     ${SEND_FILE}
   }
   location / {
-    ${REFUSE_CLOSED}
+    ${SET_CHECKED_PATH}
     ${SEND_FILE}
     error_page 418 = @directorate_open;
     if ($directorate_open) {

@@ -1,10 +1,6 @@
-import { type PathRule, selectRulesBesideApache } from './htaccess/rules.js';
-import { PRIVATE_FILE } from './private-files.js';
 import type { WebSite } from './site.js';
 import { word } from './word.js';
 
-/** Bounds the backtracking of a site's pattern, which runs in the workers that all sites share. */
-const PATTERN_OPTIONS = '(*LIMIT_MATCH=20000)(?s)';
 /** A directory that may hold an application. WordPress keeps an empty `index.php` in its own directories. */
 const DIRECTORY = String.raw`/(?!wp-(?:admin|content|includes)/)[\w-][\w.-]*`;
 
@@ -17,21 +13,8 @@ export const HIDDEN_PATH = String.raw`\.php/(*COMMIT)(*FAIL)|/\.(?!well-known(/|
  */
 export const keyOf = ({ user }: Pick<WebSite, 'user'>): string => `\\\\${word(user)}`;
 
-/** Refuses a request for a path that an `.htaccess` denies, or for a private file. It belongs in each location that serves a site's files. */
-export const REFUSE_CLOSED = `if ($directorate_closed) {
-      rewrite ^ /.directorate-closed last;
-    }
-    if (-f $directorate_withheld_file) {
-      rewrite ^ /.directorate-closed last;
-    }`;
-
 /** Keeps a site that hangs from using up the connections of nginx. The limit is above the most PHP workers of a site. */
 export const LIMIT_REQUESTS = 'limit_conn directorate_requests 600;';
-
-/** Ends a location by treating the path as one without a file. Unlike a rewrite, a named location keeps the path. */
-export const GO_TO_MISSING = `error_page 418 = @directorate_missing;
-    recursive_error_pages on;
-    return 418;`;
 
 /** The locations for paths that are closed, and for paths that match no file. */
 export const PATH_LOCATIONS = `location = /.directorate-closed {
@@ -114,15 +97,9 @@ map $uri $directorate_file {
   volatile;
   default $uri;
   "~(?s)^(?<script>.+?\.php)/" $script;
-}
-# Only a file that exists is withheld, because an application may have a page such as /whois/example.pl.
-map $directorate_withheld $directorate_withheld_file {
-  volatile;
-  default $document_root$directorate_file;
-  "" /.directorate-none;
 }`.split('\n');
 
-/** Renders the maps that find a site's document root, its applications and its closed paths. */
+/** Renders the maps that find a site's document root and its applications. */
 export function renderPathMaps(sites: readonly WebSite[]): string[] {
   return [
     'map $directorate_user $directorate_root {',
@@ -132,55 +109,5 @@ export function renderPathMaps(sites: readonly WebSite[]): string[] {
     ),
     '}',
     ...PATH_MAPS,
-    ...renderClosedPaths(sites),
-  ];
-}
-
-/** nginx evaluates a map only when it is used, so a request costs only the rules of its own site. */
-function renderClosedPaths(sites: readonly WebSite[]): string[] {
-  const maps: string[] = [];
-  // Many sites have the same rules, from the same plugins.
-  const variables = new Map<string, string>();
-  const variableOf = (subject: string, rules: readonly PathRule[]): string => {
-    if (rules.length === 0) return '';
-    const lines = rules
-      .map(({ pattern, isClosed }) => `  "~${PATTERN_OPTIONS}${pattern}" "${isClosed ? 1 : ''}";`)
-      .join('\n');
-    const known = variables.get(subject + lines);
-    if (known !== undefined) return known;
-    const variable = `$directorate_rules_${variables.size}`;
-    variables.set(subject + lines, variable);
-    // The default applies only if a pattern exceeds its limit.
-    maps.push(`map ${subject} ${variable} {`, '  volatile;', '  default 1;', lines, '  "~^" "";', '}');
-    return variable;
-  };
-  const privateFiles = (published: readonly PathRule[]): string =>
-    variableOf('$directorate_file', [...published, { pattern: PRIVATE_FILE, isClosed: true }]);
-  const byDefault = privateFiles([]);
-  const [closed, withheld]: [string[], string[]] = [[], []];
-  for (const site of sites) {
-    if (site.accessRules === undefined) continue;
-    const rules = site.apache === undefined ? site.accessRules : selectRulesBesideApache(site.accessRules);
-    const ofFile = (...lists: (readonly PathRule[])[]): string =>
-      lists.map((list) => variableOf('$directorate_file', list)).join('');
-    const paths = ofFile(rules.byHost, rules.byRequire, rules.ofApplications) + variableOf('$uri', rules.byPath);
-    const files = privateFiles(rules.published) + ofFile(rules.byHandler, rules.byDiversion);
-    if (paths !== '') closed.push(`  ${keyOf(site)} ${paths};`);
-    if (files !== byDefault) withheld.push(`  ${keyOf(site)} ${files};`);
-  }
-  return [
-    `variables_hash_max_size ${2048 + variables.size * 4};`,
-    'variables_hash_bucket_size 512;',
-    ...maps,
-    'map $directorate_user $directorate_closed {',
-    '  volatile;',
-    '  default "";',
-    ...closed,
-    '}',
-    'map $directorate_user $directorate_withheld {',
-    '  volatile;',
-    `  default ${byDefault};`,
-    ...withheld,
-    '}',
   ];
 }

@@ -1,4 +1,5 @@
 import { renderCacheLocations, renderCacheMaps } from './nginx-cache.js';
+import { ADMIT_HIT_CHECK } from './nginx-hit-checks.js';
 import { renderHopHeaders, storeSocketOf } from './nginx-hop.js';
 import { keyOf } from './nginx-paths.js';
 import type { VisitorVariables } from './nginx-visitor.js';
@@ -25,14 +26,18 @@ export function renderRouting(
   places: WebPlaces,
   visitor: VisitorVariables,
 ): { readonly maps: readonly string[]; readonly rule: readonly string[] } {
-  const hopHeaders = renderHopHeaders(visitor);
   const bodyLimits = new Set([SMALL_BODY_MEGABYTES, DEFAULT_UPLOAD_MEGABYTES, ...sites.map(bodyLimitOf)]);
   return {
-    maps: [...renderStores(sites, places), ...renderRoutes(sites), ...renderCacheMaps(sites, places), ...hopHeaders],
+    maps: [
+      ...renderStores(sites, places),
+      ...renderRoutes(sites),
+      ...renderCacheMaps(sites, places),
+      ...renderHopHeaders(visitor),
+    ],
     rule: [
       ...SHARED_LOCATIONS,
       ...[...bodyLimits].flatMap(renderWriteLocation),
-      ...renderCacheLocations(places, visitor, hopHeaders),
+      ...renderCacheLocations(places, visitor),
     ],
   };
 }
@@ -127,7 +132,8 @@ const renderWriteLocation = (megabytes: number): string[] =>
     proxy_pass http://new_$directorate_store$request_uri;
   }`.split('\n');
 
-const SHARED_LOCATIONS = `  if ($directorate_location) {
+const SHARED_LOCATIONS = `${ADMIT_HIT_CHECK}
+  if ($directorate_location) {
     rewrite ^ $directorate_location last;
   }
   # Only errors of this nginx get here, such as a store's nginx that is being restarted.

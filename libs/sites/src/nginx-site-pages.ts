@@ -17,6 +17,9 @@ function renderErrorLocation([status, name]: [string, string]): string {
   const page = `$directorate_${name}_page`;
   return `  location = /.directorate-${status} {
     internal;
+    if ($directorate_is_hit_check) {
+      return ${status};
+    }
     if (${page} = "") {
       return ${status};
     }
@@ -34,6 +37,9 @@ function renderErrorLocation([status, name]: [string, string]): string {
 const FORBIDDEN_LOCATION = `  location @directorate_forbidden {
     # Otherwise a test would open the file, and an unreadable one would count as missing.
     disable_symlinks off;
+    if ($directorate_answer = 403) {
+      return 403;
+    }
     if ($uri !~ /\\z) {
       return 403;
     }

@@ -26,6 +26,12 @@ export const generationLinkOf = (places: Run, user: string): string => `${genera
  */
 export const STORING_SWITCH = '.has-space';
 
+/**
+ * Reports to the store how the front checks a request against `.htaccess` files before it looks into the cache (ADR 0067).
+ * It is `only` on such a check. A request whose answer may be stored has `done` or `none`, and the kind of its URL.
+ */
+export const HIT_CHECK_HEADER = 'Directorate-Cache-Check';
+
 export const purgeDirectoryOf = ({ run }: Run): string => `${run}/purge`;
 
 /**

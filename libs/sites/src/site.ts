@@ -1,5 +1,4 @@
 import type { PhpSettings, ServedSite } from '#libs/contracts';
-import type { AccessRules } from './htaccess/rules.js';
 
 /**
  * How this node serves a site. `paused`: PHP requests get a 503 page. `unavailable`: something that the site needs is
@@ -36,8 +35,8 @@ export interface WebSite extends RequestRules {
   /** The directory below `html` that is served. */
   readonly documentRoot?: string;
   readonly uploadLimitMegabytes?: number;
-  /** What the site's `.htaccess` files deny. */
-  readonly accessRules?: AccessRules;
+  /** Set if short tags are not on for the site: the version of PHP whose `php.ini` decides. */
+  readonly shortTagsFromPhp?: string;
   /** If set, nginx passes the site's requests to the site's own Apache. */
   readonly apache?: Pick<SiteApache, 'uid' | 'key'>;
 }
@@ -102,6 +101,8 @@ export interface WebPlaces {
   readonly https: readonly string[];
   /** Where nginx listens while a trusted proxy uses the PROXY protocol. */
   readonly proxyProtocol?: Pick<WebPlaces, 'http' | 'https'>;
+  /** Where the mail submitter accepts SMTP on the loopback addresses. */
+  readonly smtpPort?: number;
 }
 
 /** The directory with the entry program of the sandboxes, and their descriptions. */

@@ -46,11 +46,8 @@ const INTENDED_WITH_NGINX: Record<string, unknown> = {
 };
 const INTENDED_WITH_APACHE: Answers = {
   '/config.inc': '403',
-  // This Apache runs as the owner of the files.
-  '/private.css': '200 text/css private.css',
-  '/private.pdf': '200 application/pdf private.pdf',
+  // Scripts run with any mode, because this Apache runs as their owner.
   '/private.php': '200 text/html;charset=UTF-8 private.php',
-  '/private/': '200 text/html private/index.html',
 };
 
 /** Describes what a visitor would notice. The wording of a server's own error pages does not count. */

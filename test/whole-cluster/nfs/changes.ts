@@ -1,4 +1,5 @@
 /** Checks that the caches which make PHP cheap on NFS hide no change. */
+import { messageOf } from '#libs/errors';
 import { eventually, expect, expectEqual, sleep, waitUnlessEqual } from '../../../lab/src/checks/expect.js';
 import type { Machine } from '../../../lab/src/install/machine.js';
 import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
@@ -67,6 +68,28 @@ export async function deployReleases(cluster: WholeCluster, writer: Machine, rea
   await expectNoticed(reader, ['fixed and added', 'first'], 'a missing file was created', NEW_FILE_NOTICE_MS);
   await runAsBlog(writer, linkRelease('second'));
   await expectNoticed(reader, ['second', 'second'], 'the link of the document root was swapped');
+}
+
+/** `reader` keeps asking for each file, so its NFS client has just seen that the directory has no `.htaccess`. */
+export async function addDeniedFiles(writer: Machine, reader: Machine): Promise<void> {
+  for (const directory of ['invoices', 'orders', 'exports']) {
+    const request = (name: string): Promise<string> => fetchFrom(reader, `/${directory}/${name}`).catch(messageOf);
+    await runAsBlog(writer, `mkdir current/${directory} && printf public >current/${directory}/public.txt`);
+    await eventually('the public file', RECOVERY_MS, async () => (await request('public.txt')) === 'public', 200);
+
+    const answers = new Set<string>();
+    const isDenied = async (): Promise<boolean> => {
+      await request('public.txt');
+      for (let number = 0; number < 3; number++) answers.add(await request(`${number}.txt`));
+      return answers.has('status 403');
+    };
+    const files = 'for number in 0 1 2; do printf private >$number.txt; done';
+    await Promise.all([
+      eventually(`the denial of ${directory}`, RECOVERY_MS, isDenied, 10),
+      runAsBlog(writer, `cd current/${directory}; echo 'Require all denied' >.htaccess; ${files}`),
+    ]);
+    expect(!answers.has('private'), `${reader.name} served a file that was written after its .htaccess.`);
+  }
 }
 
 /** Lists the processes whose own view of the files has the blog on NFS, each as "PID (NAME)". */

@@ -1,6 +1,6 @@
 import { expectEqual } from '../../../lab/src/checks/expect.js';
 import { addBlog, removeBlog } from '../nfs/blog.js';
-import { deployReleases, remountStore } from '../nfs/changes.js';
+import { addDeniedFiles, deployReleases, remountStore } from '../nfs/changes.js';
 import { countCachedPages, countUncachedPages } from '../nfs/operations.js';
 import type { Trial } from './experiment.js';
 
@@ -21,6 +21,8 @@ export const wordpressOnNfs: Trial = {
       await countCachedPages(server, say);
       say(`  ${holder.name} changes a script, adds a file and swaps the document root, and ${server.name} serves them`);
       await deployReleases(cluster, holder, server);
+      say(`  ${holder.name} adds files behind an .htaccess, and ${server.name} never serves them`);
+      await addDeniedFiles(holder, server);
     });
     await experiment.observe(`The store is mounted again on ${server.name}`, () => remountStore(server));
     await removeBlog(cluster);

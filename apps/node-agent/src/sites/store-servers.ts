@@ -1,4 +1,12 @@
-import { storeLinksOf, storeNginxNameOf, storeSocketOf, storeSocketsOf, type WebPlaces } from '#libs/sites';
+import { basename } from 'node:path';
+import {
+  checkerSocketOf,
+  storeLinksOf,
+  storeNginxNameOf,
+  storeSocketOf,
+  storeSocketsOf,
+  type WebPlaces,
+} from '#libs/sites';
 import { askSocket, httpGet } from '../daemons/probe.js';
 import type { ProgramCommand } from '../daemons/supervised-program.js';
 import type { MountListener } from '../storage/mount-events.js';
@@ -14,18 +22,25 @@ export interface StoreServersOptions {
 const SYSTEM_PATHS = ['/usr', '/etc', '/bin', '/sbin', '/lib', '/lib64'];
 /** Longer than an unmount may take. */
 const REMOUNT_MS = 21_000;
-const NGINX_TEMPORARY_FILES = '/var/lib/nginx';
+export const NGINX_TEMPORARY_FILES = '/var/lib/nginx';
 
 /** Without `--dir`, bubblewrap would create the parents of the target for root alone. */
 const bind = (option: string, source: string, target: string): string[] => ['--dir', target, option, source, target];
 
-/** The nginx of each store. A store that hangs blocks only its own nginx (ADR 0057). */
+/** In the order in which a request passes them. */
+type ServersOfStore = readonly [nginx: WebServer, checker: WebServer];
+
+const checkerNameOf = (store: string): string => `htaccess-checker-${store}`;
+/** The checker needs root only to become `www-data` and the users of the sites. */
+const CHECKER_OPTIONS = ['--cap-drop', 'ALL', '--cap-add', 'CAP_SETUID', '--cap-add', 'CAP_SETGID'];
+
+/** The nginx of each store, and its `.htaccess` checker. A store that hangs blocks only these two (ADR 0057). */
 export class StoreServers implements MountListener {
   /** Whether this node can create sandboxes. It applies from the next start of each nginx. */
   canConfine = false;
   /** The stores that were unmounted, and whose nginx still has the former mount. */
   private readonly unmounted = new Set<string>();
-  private readonly servers = new Map<string, WebServer>();
+  private readonly servers = new Map<string, ServersOfStore>();
 
   constructor(
     private readonly home: ServerHome,
@@ -33,32 +48,34 @@ export class StoreServers implements MountListener {
   ) {}
 
   async load(): Promise<void> {
-    const prefix = storeNginxNameOf('');
-    for (const name of this.home.records.names().filter((one) => one.startsWith(prefix)))
-      await this.serverOf(name.slice(prefix.length)).load();
+    for (const prefix of [storeNginxNameOf(''), checkerNameOf('')])
+      for (const name of this.home.records.names().filter((one) => one.startsWith(prefix)))
+        this.serversOf(name.slice(prefix.length));
+    for (const server of this.list().flat()) await server.load();
   }
 
-  list(): [store: string, server: WebServer][] {
-    return [...this.servers];
+  list(): ServersOfStore[] {
+    return [...this.servers.values()];
   }
 
-  serverOf(store: string): WebServer {
-    const server = this.servers.get(store) ?? this.createServer(store);
-    this.servers.set(store, server);
-    return server;
+  serversOf(store: string): ServersOfStore {
+    const servers = this.servers.get(store) ?? [this.createServer(store), this.createChecker(store)];
+    this.servers.set(store, servers);
+    return servers;
   }
 
-  /** Stops the nginx of all stores except these. */
+  /** Stops the servers of all stores except these. */
   async keep(stores: ReadonlySet<string>): Promise<void> {
-    for (const [store, server] of this.servers) {
+    for (const [store, servers] of this.servers) {
       if (stores.has(store)) continue;
-      await server.end();
-      if ((await server.remove()).length === 0) this.servers.delete(store);
+      await this.end(store);
+      const failures = await Promise.all(servers.map((server) => server.remove()));
+      if (failures.flat().length === 0) this.servers.delete(store);
     }
   }
 
   async beforeUnmount(store: string, willReturn: boolean): Promise<void> {
-    if (!willReturn) return this.servers.get(store)?.end();
+    if (!willReturn) return this.end(store);
     // If the new mount fails, nginx must still let go of the former one, whose device may be needed elsewhere.
     this.unmounted.add(store);
     void this.home.clock
@@ -71,7 +88,26 @@ export class StoreServers implements MountListener {
   /** A confined nginx would keep using the former mount. */
   async afterMount(store: string): Promise<void> {
     this.unmounted.delete(store);
-    await this.servers.get(store)?.replace();
+    for (const server of this.servers.get(store)?.toReversed() ?? []) await server.replace();
+  }
+
+  private async end(store: string): Promise<void> {
+    for (const server of this.servers.get(store) ?? []) await server.end();
+  }
+
+  private createChecker(store: string): WebServer {
+    const { port } = this.home;
+    const { places } = this.options;
+    const socket = checkerSocketOf(places, store);
+    const options = ['--ro-bind', process.execPath, process.execPath, ...CHECKER_OPTIONS];
+    return new WebServer(this.home, {
+      name: checkerNameOf(store),
+      isNodeScript: true,
+      probe: { ask: askSocket({ path: socket }, httpGet('/')), excusedBy: 'all' },
+      killsWorkers: true,
+      prepareStart: (argv) => Promise.resolve(this.confine(store, argv, options)),
+      isListening: async () => (await port.entries(storeSocketsOf(places))).has(basename(socket)),
+    });
   }
 
   private createServer(store: string): WebServer {
@@ -96,7 +132,11 @@ export class StoreServers implements MountListener {
    * Gives nginx the view that its sites have: the store is `/srv/www`, and so is every path below `/srv/stores`. So it
    * resolves links as PHP does, and no link leads it to another store, which may hang.
    */
-  private confine(store: string, argv: ProgramCommand['argv']): ProgramCommand['argv'] {
+  private confine(
+    store: string,
+    argv: ProgramCommand['argv'],
+    options: readonly string[] = [],
+  ): ProgramCommand['argv'] {
     const { places, storesFolder } = this.options;
     if (!this.canConfine) return argv;
     return [
@@ -107,6 +147,7 @@ export class StoreServers implements MountListener {
       ...[places.state, places.run, NGINX_TEMPORARY_FILES].flatMap((path) => bind('--bind', path, path)),
       ...bind('--ro-bind', storeLinksOf(places), storesFolder),
       ...bind('--ro-bind', `${storesFolder}/${store}`, places.www),
+      ...options,
       '--',
       ...argv,
     ];

@@ -1,5 +1,5 @@
 import { databaseSocketPath, type ServedSite } from '#libs/contracts';
-import type { AccessRules, PhpPool, PhpSurroundings, SiteApache, SiteMode, StoreState, WebSite } from '#libs/sites';
+import type { PhpPool, PhpSurroundings, SiteApache, SiteMode, StoreState, WebSite } from '#libs/sites';
 import { isBeingMoved, servesCachedPages } from '../shared/site-states.js';
 import { limitsOf } from './php/resource-limits.js';
 
@@ -15,7 +15,6 @@ export interface SiteCircumstances {
   readonly hasPostfix?: boolean | undefined;
   /** The name of the cluster's own mail service, if it has one. */
   readonly mailHostName?: string | undefined;
-  readonly accessRulesOf: (siteId: string) => AccessRules | undefined;
   /** What a site's PHP has to know about its sandbox. By default, it has none. */
   readonly sandboxOf?: (site: ServedSite) => PhpSurroundings;
   /** Whether the site's certificate file has been written. */
@@ -52,7 +51,6 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
     const hasCertificate = site.tls !== null && circumstances.hasCertificate(site.id);
     const settings = site.phpSettings ?? {};
     const { uploadLimitMegabytes } = settings;
-    const accessRules = circumstances.accessRulesOf(site.id);
     const runsPrograms = site.state !== 'suspended' && !circumstances.faults.has(site.id);
     const apache = runsPrograms ? planApache(site, circumstances) : null;
     if (apache !== null) apaches.push(apache);
@@ -72,7 +70,7 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
       ...(site.keepsFilesOpen === true && site.state === 'active' ? { keepsFilesOpen: true } : {}),
       ...(site.documentRoot === undefined ? {} : { documentRoot: site.documentRoot }),
       ...(uploadLimitMegabytes === undefined ? {} : { uploadLimitMegabytes }),
-      ...(accessRules === undefined ? {} : { accessRules }),
+      ...planShortTags(site, circumstances),
       ...(apache === null ? {} : { apache }),
       ...planMailClients(site, circumstances),
       requestSettings: site.requestSettings,
@@ -104,6 +102,11 @@ export function webOfSites(served: readonly ServedSite[], circumstances: SiteCir
   return { sites, pools, apaches, waiting, moving, doubles };
 }
 
+function planShortTags(site: ServedSite, { phpProgramOf }: SiteCircumstances): Pick<WebSite, 'shortTagsFromPhp'> {
+  const version = site.php && site.hasShortTags !== true ? /[\d.]+$/.exec(phpProgramOf(site) ?? '')?.[0] : undefined;
+  return version === undefined ? {} : { shortTagsFromPhp: version };
+}
+
 const planMailClients = (
   { mailDomains: domains }: ServedSite,
   { mailHostName: hostName }: SiteCircumstances,
@@ -122,7 +125,7 @@ function planApache(site: ServedSite, { apacheOf }: SiteCircumstances): SiteApac
 function modeOf(site: ServedSite, { faults, phpProgramOf }: SiteCircumstances): SiteMode {
   const { id, state, php } = site;
   if (state === 'suspended') return 'suspended';
-  if (site.awaitsRecovery === true || faults.has(id)) return 'unavailable';
+  if (site.awaitsRecovery === true || site.isClosed === true || faults.has(id)) return 'unavailable';
   if (!php) return 'static';
   return phpProgramOf(site) === null ? 'paused' : 'php';
 }

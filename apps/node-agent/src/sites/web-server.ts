@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { type BackgroundProcess, hasHandledSignal, type SitePort } from '#libs/host';
+import { type BackgroundProcess, hasHandledSignal, type SitePort, SURVIVE_FILE_SIZE_LIMIT } from '#libs/host';
 import { Daemon, type DaemonHome } from '../daemons/daemon.js';
 import { CHEAP_RESTART, type Probe } from '../daemons/probe.js';
 import type { ProgramCommand, ProcessPort } from '../daemons/supervised-program.js';
@@ -23,6 +23,8 @@ export interface ServerDefinition {
   readonly name: string;
   /** The Perl program, for a server that is part of the agent. Such a server starts itself again on SIGUSR2. */
   readonly script?: string;
+  /** If true, the configuration is a script for Node.js. A new one runs beside the old one, which then exits. */
+  readonly isNodeScript?: boolean;
   readonly probe: Pick<Probe, 'ask' | 'excusedBy'>;
   readonly killsWorkers?: boolean;
   /** Called before each start. Returns the command line that starts the server in place of `argv`. */
@@ -59,12 +61,16 @@ const RELEASE_MS = 100;
  */
 const NGINX_ENVIRONMENT = { MALLOC_TOP_PAD_: String(4 * 1024 * 1024) };
 
+/** Keeps the memory of a Node.js with many short-lived objects small. */
+const NODE_OPTIONS = ['--max-semi-space-size=2'];
+
 /** One of the programs that serve sites. It has one configuration file, and reloads it without interrupting service. */
 export class WebServer {
   readonly name: string;
   /** Whether the server should be running. */
   private isWanted = false;
   private readonly file: string;
+  private readonly isNginx: boolean;
   private readonly daemon: Daemon;
   /** A store's nginx is also replaced from outside the reconciler. */
   private readonly mutex = new Mutex();
@@ -75,15 +81,18 @@ export class WebServer {
     private readonly home: ServerHome,
     private readonly definition: ServerDefinition,
   ) {
-    const { name, probe, killsWorkers = false, prepareStart, script } = definition;
+    const { name, probe, killsWorkers = false, prepareStart, script, isNodeScript = false } = definition;
     this.name = name;
-    this.file = `${name}.conf`;
+    this.file = `${name}.${isNodeScript ? 'cjs' : 'conf'}`;
+    this.isNginx = script === undefined && !isNodeScript;
     this.daemon = new Daemon(home, {
       name,
       command: async () => {
         const argv = this.commandOf(this.file);
         if (argv === null) throw new Error('the program is not installed');
-        return { argv: (await prepareStart?.(argv)) ?? argv, env: script === undefined ? NGINX_ENVIRONMENT : {} };
+        const prepared = (await prepareStart?.(argv)) ?? argv;
+        if (!this.isNginx) return { argv: prepared, env: {} };
+        return { argv: [...SURVIVE_FILE_SIZE_LIMIT, ...prepared], env: NGINX_ENVIRONMENT };
       },
       stopTimeoutSeconds: STOP_SECONDS,
       killsWorkers,
@@ -119,7 +128,7 @@ export class WebServer {
     if (program === undefined) return { hasChanged: false, objection: `${name} is not installed` };
     await directory.write(trial, text);
     if (script !== undefined) await directory.write(`${name}.pl`, script);
-    const objection = script === undefined ? await port.objection(program, ['-t', ...args], NGINX_ENVIRONMENT) : null;
+    const objection = this.isNginx ? await port.objection(program, ['-t', ...args], NGINX_ENVIRONMENT) : null;
     if (objection !== null) {
       await directory.remove(trial);
       return { hasChanged: false, objection };
@@ -199,18 +208,26 @@ export class WebServer {
     if (master !== null) await this.home.processes.signalLeader(master, signal);
   }
 
+  /** Lists the master and its workers. */
+  async listPids(): Promise<number[]> {
+    const master = await this.findMaster();
+    return master === null ? [] : [master.pid, ...(await this.home.processes.listChildren(master))];
+  }
+
   /** Restarts the server if an upgrade has replaced its binary or libraries, because the old code may have a security hole. */
   async renew(): Promise<void> {
     const master = this.isWanted ? await this.findMaster() : null;
     if (master === null || !(await this.home.processes.isOutdated(master))) return;
+    if (this.definition.isNodeScript === true) return this.replace();
     await (this.definition.script === undefined ? this.retire() : this.signal('SIGUSR2'));
   }
 
   /** nginx releases its addresses at once, and exits when its open requests are done. The next start replaces it. */
   private retire(): Promise<void> {
     const { records, clock } = this.home;
-    const { isListening } = this.definition;
+    const { isListening, isNodeScript } = this.definition;
     return this.mutex.run(async () => {
+      if (isNodeScript === true) return records.setProcess(this.name, null);
       await this.signal('SIGQUIT');
       await records.setProcess(this.name, null);
       if (isListening === undefined) await clock.sleep(RELEASE_MS);
@@ -241,6 +258,11 @@ export class WebServer {
     this.openReload = null;
     // A server that has just started has already read the configuration.
     const hasJustStarted = former?.pid !== process.pid || former.startTime !== process.startTime;
+    if (!hasJustStarted && this.definition.isNodeScript === true) {
+      await this.home.records.setProcess(this.name, null);
+      await this.daemon.run();
+      return this.reloadIfChanged(text, null);
+    }
     const attempt = hasJustStarted ? null : await this.reload();
     if (attempt === null) return loaded.record(this.name, state);
     // Until the outcome is known, neither the former nor the new configuration counts as loaded.
@@ -283,7 +305,8 @@ export class WebServer {
   /** Returns null if the server is not installed. */
   private commandOf(file: string): ProgramCommand['argv'] | null {
     const { directory } = this.home;
-    const { name, script } = this.definition;
+    const { name, script, isNodeScript } = this.definition;
+    if (isNodeScript === true) return [process.execPath, ...NODE_OPTIONS, directory.pathOf(file)];
     if (script !== undefined) return ['/usr/bin/perl', directory.pathOf(`${name}.pl`), directory.pathOf(file)];
     const nginx = this.home.nginx();
     return nginx === null ? null : [nginx, '-c', directory.pathOf(file)];

@@ -128,6 +128,11 @@ export class WebServers {
     for (const server of this.list()) await server.renew();
   }
 
+  async listNginxPids(): Promise<number[]> {
+    const servers = [this.front, ...this.stores.list().map(([nginx]) => nginx)];
+    return (await Promise.all(servers.map((server) => server.listPids()))).flat();
+  }
+
   accessLogBytes(): Promise<number> {
     return stat(this.home.directory.pathOf('log/access.log')).then(({ size }) => size, () => 0); // prettier-ignore
   }
@@ -138,11 +143,11 @@ export class WebServers {
     const putAside = (name: string): Promise<boolean> => port.putLogAside(directory.pathOf(`log/${name}`), LOG_BYTES);
     const [hasMovedAccessLog, hasMovedErrorLog] = [await putAside('access.log'), await putAside('error.log')];
     if (hasMovedAccessLog || hasMovedErrorLog) await this.front.signal('SIGHUP');
-    if (hasMovedErrorLog) for (const [, server] of this.stores.list()) await server.signal('SIGHUP');
+    if (hasMovedErrorLog) for (const [nginx] of this.stores.list()) await nginx.signal('SIGHUP');
   }
 
   /** In the order in which a request passes them. */
   private list(): WebServer[] {
-    return [this.front, ...this.stores.list().map(([, server]) => server), this.launcher, this.submitter];
+    return [this.front, ...this.stores.list().flat(), this.launcher, this.submitter];
   }
 }

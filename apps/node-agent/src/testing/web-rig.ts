@@ -85,6 +85,8 @@ export class WebRig {
   trustedProxies: ServedProxy[] = [];
   /** The tools in the next document. */
   webTools: WebToolsSection | undefined;
+  /** The DNS servers of the `.htaccess` checker. */
+  nameServers: string[] = [];
   private document = documentOf(0);
 
   private constructor(
@@ -244,6 +246,7 @@ export class WebRig {
       storesFolder: join(root, 'stores'),
       clock,
       log: console,
+      listNameServers: () => this.nameServers,
       waitingRoom: new WaitingRoom(`${places.run}/waiting`, poolsDirectoryOf(places)),
       records: new SiteRecords(new StateDirectory(root)),
       servers: new WebServers({ port, processes, clock, storesFolder: join(root, 'stores'), ...supervision }),

@@ -1,16 +1,18 @@
 import { HTACCESS_EFFECTS, type HtaccessAnswer, MAX_HTACCESS_NOTES } from '#libs/contracts';
-import { type AccessRules, type HtaccessFile, translateHtaccess } from './rules.js';
+import { compileHtaccess, type HtaccessFile } from './rules.js';
 import { listNotesUnderApache } from './under-apache.js';
 
-export interface ExaminedHtaccess extends Pick<HtaccessAnswer, 'noteCount' | 'notes'> {
-  /** A site with Apache has rules too, so that they apply at once when Apache is turned off. */
-  readonly rules: AccessRules;
-}
+export type ExaminedHtaccess = Pick<HtaccessAnswer, 'noteCount' | 'notes'>;
 
-/** Translates a site's `.htaccess` files. The size of the result is bounded, whatever the files contain. */
+/** Lists the lines of a site's `.htaccess` files that are not applied. The size of the result is bounded. */
 export function examineHtaccessFiles(files: readonly HtaccessFile[], usesApache: boolean): ExaminedHtaccess {
-  const { rules, notes: withoutApache } = translateHtaccess(files);
-  const notes = usesApache ? listNotesUnderApache(files) : withoutApache;
+  const depthOf = ({ directory }: HtaccessFile): number => directory.split('/').length;
+  const outermostFirst = files.toSorted(
+    (one, other) => depthOf(one) - depthOf(other) || (one.directory < other.directory ? -1 : 1),
+  );
+  const notes = usesApache
+    ? listNotesUnderApache(files)
+    : outermostFirst.flatMap((file) => compileHtaccess(file).notes);
   const sorted = HTACCESS_EFFECTS.flatMap((effect) => notes.filter((note) => note.effect === effect));
-  return { rules, noteCount: notes.length, notes: sorted.slice(0, MAX_HTACCESS_NOTES) };
+  return { noteCount: notes.length, notes: sorted.slice(0, MAX_HTACCESS_NOTES) };
 }

@@ -1,5 +1,4 @@
 import type { Directive } from './directives.js';
-import { literal } from './pattern.js';
 
 /**
  * Matches, in lower case, the handlers and media types that run a file as a script. Unknown handlers do not count,
@@ -52,10 +51,15 @@ export function namesOnlyPhp({ name, args }: Directive): boolean {
   );
 }
 
-/** Returns the pattern for the files of a line, within the pattern of its section. */
-export function matchHandledFiles({ extensions, isScript }: HandlerLine, section: string): string {
-  if (extensions === null) return String.raw`^(?!.*\x2ephp\z)(?=${section})`;
+/** Whether Apache would run a file that does not run here. `lines` are in the order in which Apache merges them. */
+export function isHandledAsScript(file: string, lines: readonly HandlerLine[]): boolean {
+  if (lines.length === 0 || file.endsWith('.php')) return false;
   // Apache gives `page.html.bak` the handler of `.html`, too.
-  const end = isScript ? String.raw`(?:\x2e[^/]*)?(?<!\x2ephp)\z` : String.raw`\z`;
-  return String.raw`^(?=${section}).*\x2e(?i:${extensions.map(literal).join('|')})${end}`;
+  const [, ...extensions] = file.slice(file.lastIndexOf('/')).toLowerCase().split('.');
+  const isScript = (extension: string, setting: HandlerLine['setting']): boolean =>
+    lines.findLast((line) => line.setting === setting && line.extensions?.includes(extension))?.isScript === true;
+  return (
+    lines.some((line) => line.extensions === null) ||
+    extensions.some((extension) => isScript(extension, 'handler') || isScript(extension, 'type'))
+  );
 }

@@ -20,11 +20,11 @@ export function noteOn(
 export const noteOnFault = (directory: string, fault: FileFault): HtaccessNote =>
   noteOn(directory, fault, 'closed', `${fault.reason} Nothing in this directory is served until the file is fixed.`);
 
-export const noteOnPassengerEntry = (directory: string, effect: HtaccessNote['effect']): HtaccessNote => ({
+export const noteOnPassengerEntry = (directory: string): HtaccessNote => ({
   file: `${printable(directory.slice(1))}passenger_wsgi.py`,
   line: 1,
   text: '',
-  effect,
+  effect: 'closed',
   explanation: ABOUT_PASSENGER,
 });
 

@@ -1,69 +1,75 @@
-const MAX_SOURCE_LENGTH = 1000;
-/** nginx reads no longer word. */
-export const MAX_PATTERN_LENGTH = 4000;
-const TOKEN = /\\.|\[\^?(?:\\.|[^\\\][])+\]|\(\?i?:|\(\?[=!]|\{\d{1,2}(?:,\d{0,2})?\}\??|[*+?]\??|[^]/g;
-const CLASS_ITEM = /[a-z]-[a-z]|[A-Z]-[A-Z]|\d-\d|\\.|[^]/g;
+const TOKEN = /\\x[\da-f]{2}|\\[^]|\[\^?\]?(?:\[:[a-z]+:\]|\\[^]|[^\\\]])*\]|\(\?(?:-?i[:)]|:|<?[=!]|P?<\w+>)|[^]/gi;
+const CLASS_CHARACTER = String.raw`\\x[\da-f]{2}|\\[^]|[^]`;
+const CLASS_ITEM = new RegExp(String.raw`\[:[a-z]+:\]|(${CLASS_CHARACTER})(?:-(${CLASS_CHARACTER}))?`, 'gi');
+const NAMED_CLASSES = new Map([
+  ['[:alpha:]', 'a-zA-Z'],
+  ['[:digit:]', '0-9'],
+  ['[:alnum:]', 'a-zA-Z0-9'],
+  ['[:xdigit:]', '0-9a-fA-F'],
+  ['[:space:]', String.raw`\s`],
+]);
+/** Apache compiles patterns so that `$` matches only at the very end. */
+const ANCHORS = new Map([
+  ['\\A', '^'],
+  ['\\z', '$'],
+  ['\\Z', String.raw`(?=\n?$)`],
+]);
 
-/** Returns a pattern for exactly this text, in which each character stands for one byte. */
-export const literal = (text: string): string =>
-  text.replaceAll(/[^\w/]/g, (letter) => `\\x${letter.charCodeAt(0).toString(16).padStart(2, '0')}`);
+const escapeByte = (letter: string): string => `\\x${letter.charCodeAt(0).toString(16).padStart(2, '0')}`;
+const swapCase = (text: string): string => (text === text.toLowerCase() ? text.toUpperCase() : text.toLowerCase());
 
-/** Translates one character or escape. Returns null for escapes such as back references. */
+/** Returns null for an escape that means something else in JavaScript than in PCRE. */
 function translateCharacter(token: string): string | null {
-  if (/^\\[dswDSW]$/.test(token)) return token;
-  if (/^\\[^a-z0-9]$/i.test(token)) return literal(token.slice(1));
-  return token.startsWith('\\') ? null : literal(token);
+  if (/^(\\([dswDSWnrtf0]|x[\da-fA-F]{2})|\w)$/.test(token)) return token;
+  return /^\\[a-z\d]/i.test(token) ? null : escapeByte(token.slice(-1));
 }
 
-function translateClass(token: string): string | null {
-  const isNegated = token.startsWith('[^');
-  const items = token.slice(isNegated ? 2 : 1, -1).match(CLASS_ITEM) ?? [];
-  const translated = items.map((item) => {
-    if (item.length < 3) return translateCharacter(item);
-    return item.charAt(0) <= item.charAt(2) ? item : null;
+function translateClass(token: string, isCaseless: boolean): string | null {
+  const start = token.startsWith('[^') ? '[^' : '[';
+  const items = [...token.slice(start.length, -1).matchAll(CLASS_ITEM)].map(([whole, first, last]) => {
+    if (first === undefined) return NAMED_CLASSES.get(whole) ?? null;
+    const ends = (last === undefined ? [first] : [first, last]).map(translateCharacter);
+    if (ends.includes(null)) return null;
+    const item = ends.join('-');
+    return isCaseless && /^([a-z](-[a-z])?|[A-Z](-[A-Z])?)$/.test(item) ? item + swapCase(item) : item;
   });
-  return items.length === 0 || translated.includes(null) ? null : `[${isNegated ? '^' : ''}${translated.join('')}]`;
+  return items.length === 0 || items.includes(null) ? null : `${start}${items.join('')}]`;
+}
+
+/** Node.js cannot ignore the case in a part of a pattern, so such a part lists both forms of each letter. */
+function translateToken(token: string, isCaseless: boolean): string | null {
+  if (token.startsWith('[')) return token.length === 1 ? null : translateClass(token, isCaseless);
+  if (/^\\[bB1-9]$/.test(token)) return token;
+  if (token.startsWith('\\')) return token.length === 1 ? null : (ANCHORS.get(token) ?? translateCharacter(token));
+  return isCaseless && /[a-z]/i.test(token) ? `[${token}${swapCase(token)}]` : token;
 }
 
 /**
- * Rebuilds a regular expression from an `.htaccess` out of parts that are known to be valid, because one invalid pattern
- * would make nginx reject the configuration of all sites. `start` replaces `^`. Returns null for any other syntax.
+ * Compiles a regular expression of an `.htaccess`, in which each character stands for one byte. Returns null for syntax
+ * that only PCRE has, such as atomic groups and recursion.
  */
-export function translatePattern(source: string, start: string, ignoresCase = false): string | null {
-  if (source.length > MAX_SOURCE_LENGTH) return null;
-  const plain = source.replace(/^\(\?i\)/, '');
-  const open: string[] = [];
-  let pattern = '';
-  let previous: 'character' | 'group' | 'other' = 'other';
-  for (const token of plain.match(TOKEN) ?? []) {
-    let part: string | null;
-    const before = previous;
-    previous = 'other';
-    if (/^[*+?]/.test(token)) part = before === 'other' ? null : token;
-    // PCRE copies a group for each counted repetition.
-    else if (/^\{./.test(token)) part = before === 'character' && isAscending(token) ? token : null;
-    else if (token.startsWith('(')) {
-      part = token === '(' ? '(?:' : token;
-      open.push(part);
-    } else if (token === ')') {
-      const group = open.pop();
-      part = group === undefined ? null : token;
-      if (group?.endsWith(':') === true) previous = 'group';
-    } else if (token === '^') part = start;
-    else if (token === '$' || token === '|' || token === '\\b') part = token;
-    else {
-      part = token === '.' ? token : token.startsWith('[') ? translateClass(token) : translateCharacter(token);
-      previous = 'character';
+export function compilePattern(source: string, ignoresCase = false): RegExp | null {
+  const isWhollyCaseless = (ignoresCase || source.startsWith('(?i)')) && !source.includes('(?-i');
+  /** Whether each group around the current one ignores the case. */
+  const outer: boolean[] = [];
+  let [pattern, isCaseless] = ['', ignoresCase];
+  for (const token of source.match(TOKEN) ?? []) {
+    if (token.startsWith('(')) {
+      if (!token.endsWith(')')) outer.push(isCaseless);
+      if (/^\(\?-?i/.test(token)) isCaseless = !token.includes('-');
+      pattern += token.endsWith(')') ? '' : token.endsWith('>') ? '(' : token.endsWith(':') ? '(?:' : token;
+      continue;
     }
-    if (part === null || open.length > 20 || pattern.length > MAX_PATTERN_LENGTH) return null;
+    if (token === ')') isCaseless = outer.pop() ?? isCaseless;
+    const part = translateToken(token, isCaseless && !isWhollyCaseless);
+    if (part === null) return null;
     pattern += part;
   }
-  return open.length > 0 ? null : `(?${ignoresCase || plain !== source ? 'i' : ''}:${pattern})`;
-}
-
-function isAscending(quantifier: string): boolean {
-  const [min = 0, max = Infinity] = (quantifier.match(/\d+/g) ?? []).map(Number);
-  return min <= max;
+  try {
+    return new RegExp(pattern, isWhollyCaseless ? 'si' : 's');
+  } catch {
+    return null;
+  }
 }
 
 /** Converts the wildcards of `<Files>` to a regular expression. */

@@ -1,47 +1,73 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { translateHtaccess } from './rules.js';
+import { decideAccess } from './decide.js';
+import { compilePattern } from './pattern.js';
+import { compileHtaccess, type HtaccessRules } from './rules.js';
 
-/** Returns whether the file closes its directory, and the effect of each line that is not applied. */
+const VISITOR = new Map([
+  ['REMOTE_ADDR', '198.51.100.7'],
+  ['REMOTE_NAMES', 'crawler.example'],
+  ['REQUEST_METHOD', 'GET'],
+  ['HTTP:host', 'shop.example'],
+  ['DOCUMENT_ROOT', '/html'],
+]);
+const read = (name: string): string => VISITOR.get(name) ?? (name.startsWith('KIND:') ? 'file' : '');
+const compile = (directory: string, text: string): HtaccessRules =>
+  compileHtaccess({ directory, text: text.replaceAll('; ', '\n') });
+const isClosed = (path: string, ...chain: HtaccessRules[]): boolean =>
+  decideAccess(chain, { path, file: path, kind: 'file', read }, false).isClosed;
+
+/** Returns whether the file closes a script in its directory, and the effect of each line that is not applied. */
 function outcomeOf(text: string): [boolean, ...string[]] {
-  const { rules, notes } = translateHtaccess([{ directory: '/a/', text: text.replaceAll('; ', '\n') }]);
-  return [
-    [...rules.byHost, ...rules.byRequire, ...rules.byPath].some(({ isClosed }) => isClosed),
-    ...notes.map(({ effect }) => effect),
-  ];
+  const rules = compile('/a/', text);
+  return [isClosed('/a/secret.php', rules), ...rules.notes.map(({ effect }) => effect)];
 }
 
-describe(translateHtaccess.name, () => {
+describe(compileHtaccess.name, () => {
   it.each([
     ['\xef\xbb\xbfDeny from all\r\n', [true]],
+    ['# private\rDeny from all\r', [true]],
+    ['\xc2\xa0 Require\xc2\xa0all\xc2\xa0denied', [true]],
+    ['Deny from\xc2\xa0all', [true]],
     ['Deny \\\n from all', [true]],
+    ['Deny from all \\', [true]],
     ['Order allow,deny', [true]],
     ['Order deny,allow; Deny from all; Allow from all', [false]],
-    ['Order deny,allow; Deny from all; Allow from 192.0.2.1', [true, 'closed']],
-    ['Order allow,deny; Allow from all; Deny from 192.0.2.1', [false, 'exposed']],
-    ['<RequireAll>; Require all granted; Require not ip 192.0.2.1; </RequireAll>', [false, 'exposed']],
+    ['Order deny,allow; Deny from all; Allow from 198.51.100.7', [true, 'closed']],
+    ['Order allow,deny; Allow from all; Deny from 192.0.2.1', [false]],
+    ['Order allow,deny; Allow from all; Deny from 2001:db8::/32 198.51.100.0/24', [true]],
+    ['Deny from crawler.example', [true]],
+    ['Deny from ler.example .crawler.example', [false]],
+    ['Deny from all; Allow from example', [false]],
+    ['Deny from all; Allow from other.example 198.51.100.7', [true, 'closed']],
+    ['Require host %{HTTP_HOST}', [true, 'closed']],
+    ['<RequireAll>; Require all granted; Require not user ada; </RequireAll>', [false, 'exposed']],
+    ['<RequireAll>; Require all granted; Require not ip 192.0.2.1; </RequireAll>', [false]],
+    ['<RequireAll>; Require all granted; <RequireNone>; Require ip 198.51; </RequireNone>; </RequireAll>', [true]],
     ['<RequireAny>; Require ip 192.0.2.1; Require valid-user; </RequireAny>', [true, 'closed', 'closed']],
-    ['Require valid-user; Satisfy any; Allow from all', [false, 'exposed']],
+    ['Require valid-user; Satisfy any; Allow from all', [false, 'ignored']],
     ['<IfVersion < 2.4>; Deny from all; </IfVersion>', [false]],
     ['<IfVersion >= 2.4>; Require all denied; </IfVersion>', [true]],
-    ['<LimitExcept GET POST>; Deny from all; </LimitExcept>', [false, 'exposed']],
+    ['<LimitExcept GET POST>; Deny from all; </LimitExcept>', [false]],
     ['<Limit GET POST>; Deny from all; </Limit>', [true]],
-    ['<FilesMatch "(a)\\1">; Deny from all; </FilesMatch>', [false, 'exposed']],
-    ['RewriteCond %{HTTP_USER_AGENT} bot; RewriteRule .* - [F]', [false, 'exposed']],
-    ['RewriteCond %{REQUEST_METHOD} GET; RewriteRule .* - [S=1]; RewriteRule .* - [F]', [false, 'exposed']],
+    ['<FilesMatch "(a)\\1">; Deny from all; </FilesMatch>', [false]],
+    ['<FilesMatch "(?>a)">; Deny from all; </FilesMatch>', [true, 'closed']],
+    ['Deny from all; <FilesMatch "(?>secret)">; Allow from all; </FilesMatch>', [true]],
+    ['<If "-z %{QUERY_STRING}">; Require all granted; </If>; <Else>; Require all denied; </Else>', [true, 'closed']],
+    ['RewriteCond %{HTTP_USER_AGENT} bot; RewriteRule .* - [F]', [false]],
+    ['RewriteCond ${map:a} b; RewriteRule .* - [F]', [true, 'closed']],
+    ['RewriteCond ${map:a} b; RewriteRule ^other - [F]', [false, 'closed']],
+    ['RewriteCond ${map:a} b; RewriteRule .* - [L]; RewriteRule .* - [F]', [true]],
+    ['RewriteCond %{REQUEST_METHOD} GET; RewriteRule .* - [S=1]; RewriteRule .* - [F]', [false]],
+    ['RewriteRule (.*) https://shop.example/$1 [R=301,L]; RewriteRule secret - [F]', [true, 'ignored']],
     ['RedirectMatch 404 /secret', [true]],
+    ['RedirectMatch 404 \\Gother', [true, 'closed']],
     ['<IfModule mod_php.c>; php_flag engine off; </IfModule>', [true]],
-    ['Options -ExecCGI; AddHandler cgi-script .php .pl .py .htm', [false]],
+    ['Options -ExecCGI; AddHandler cgi-script .php .pl .py .htm', [true]],
     ['AddHandler cgi-script .py', [false, 'closed']],
     ['# a comment; Options -Indexes; php_value memory_limit 1G', [false, 'ignored']],
   ])('reads %j', (text, expected) => {
     expect(outcomeOf(text)).toEqual(expected);
-  });
-
-  it('applies a bounded number of patterns, and lists the others', () => {
-    const text = Array.from({ length: 120 }, (_, n) => `RewriteRule ^a${n} - [F]`).join('\n');
-    const { rules, notes } = translateHtaccess([{ directory: '/', text }]);
-    expect([rules.byPath.length, notes.length, notes[0]?.line]).toEqual([100, 20, 101]);
   });
 
   it.each([
@@ -49,12 +75,9 @@ describe(translateHtaccess.name, () => {
     ['a long continued line', `Header set a ${'b\\\n'.repeat(9000)}`],
     ['deep sections', `${'<IfModule a>; '.repeat(20)}Deny from all`],
     ['a huge file', `${'#\n'.repeat(600_000)}Deny from all`],
+    ['too many directives', 'a\n'.repeat(60_000)],
   ])('closes the directory of %s', (_what, text) => {
     expect(outcomeOf(text)).toEqual([true, 'closed']);
-  });
-
-  it('reads a last line that ends with a backslash', () => {
-    expect(outcomeOf('Deny from all \\')).toEqual([true]);
   });
 
   it.each([
@@ -67,59 +90,58 @@ describe(translateHtaccess.name, () => {
     ['RewriteCond %{HTTP_HOST} ^blog; RewriteRule ^(.*)$ blog/$1 [L]', false],
     ['RewriteCond %{REQUEST_FILENAME} -f; RewriteRule ^ - [L]; RewriteRule ^(.*)$ public/$1', false],
     ['RewriteRule ^img/(.*)$ assets/$1', false],
-    ['RewriteRule ^(.*)$ index.php/$1 [L]', false],
-    ['RewriteRule ^(.*)$ /index.php/$1 [L]', false],
+    ['RewriteRule ^(.*)$ index.php/$1 [L]', true],
+    ['RewriteCond %{REQUEST_FILENAME} !-f; RewriteRule ^(.*)$ /index.php/$1 [L]', false],
     ['RewriteRule ^(.*)$ https://shop.example/$1 [R=301]', false],
     ['RewriteEngine off; RewriteRule ^(.*)$ public/$1', false],
-  ])('knows whether %j hides the files beside a subdirectory', (text, isHiding) => {
-    const { rules, notes } = translateHtaccess([{ directory: '/', text: text.replaceAll('; ', '\n') }]);
-    const isExplained = notes.some(({ explanation }) => explanation?.includes('Set the document root to'));
-    expect([rules.byDiversion.length > 0, isExplained]).toEqual([isHiding, isHiding]);
+  ])('knows whether %j hides the files beside it, but never the start page', (text, isHiding) => {
+    const rules = compile('/', `RewriteEngine on; ${text}`);
+    expect([isClosed('/composer.json', rules), isClosed('/index.php', rules)]).toEqual([isHiding, false]);
   });
 
-  it('makes rules of a bounded size', () => {
-    const files = Array.from({ length: 1000 }, (_, n) => ({
-      directory: `/${n}${'a'.repeat(3000)}/`,
-      text: 'Deny from all',
-    }));
-    expect(JSON.stringify(translateHtaccess(files).rules).length).toBeLessThan(300_000);
-  });
-
-  it('turns any text into patterns that cannot leave their quotes', () => {
-    const bytes = fc.string({
-      unit: fc.integer({ min: 0, max: 255 }).map((code) => String.fromCharCode(code)),
-      maxLength: 6,
-    });
-    const starts = [
-      '<Files ',
-      '<FilesMatch ',
-      '</Files>',
-      'Deny from all',
-      'RewriteRule ',
-      'RedirectMatch 403 ',
-      'Redirect 403 ',
-      'AddHandler cgi-script ',
-      'RemoveHandler ',
-      'SetHandler cgi-script ',
-      'PassengerAppRoot ',
-      'SetEnv DIRECTORATE_PUBLIC ',
-      'RewriteRule (.*) public/$1 ',
-      '',
-    ];
-    const line = fc
-      .tuple(fc.constantFrom(...starts), bytes, fc.constantFrom('', '>', ' - [F]', '\\'))
-      .map((parts) => parts.join(''));
-    let count = 0;
+  it('never lets any text below a denial open it, unless the text grants access', () => {
+    const parts = String.raw`( ) [ ] { } | * + ? ^ $ . \ - , " ' / ! a Z 0 é (?: (?! (?i) (?< \w \1 [a-z] [:alpha:] %{ %1 $1`;
+    const word = fc.array(fc.constantFrom(...parts.split(' ')), { maxLength: 5 }).map((list) => list.join(''));
+    const starts = `<Files ,<FilesMatch ,<If ,<Else,</Files>,Deny from ,Require not ip ,RewriteRule ,RewriteCond ,SetEnvIf a ,RedirectMatch 403 ,AddHandler cgi-script ,`;
+    const line = fc.tuple(
+      fc.constantFrom(...starts.split(',')),
+      word,
+      word,
+      fc.constantFrom('', '>', ' [F]', ' [L,E=a:%1]', '\\'),
+    );
     fc.assert(
-      fc.property(bytes, fc.array(line), (name, lines) => {
-        const { rules } = translateHtaccess([{ directory: `/${name}/`, text: lines.join('\n') }]);
-        for (const { pattern } of Object.values({ ...rules }).flat()) {
-          expect(pattern).toMatch(/^(?:[\w/^$.*+?|(){},:=!<[\]-]|\\[xzbdswDSW])+$/);
-          count += 1;
-        }
+      fc.property(fc.array(line), (lines) => {
+        const inner = compile(
+          '/a/',
+          lines.map(([start, one, other, end]) => `${start}${one} ${other}${end}`).join('\n'),
+        );
+        expect(isClosed('/a/b.txt', inner)).toBeTypeOf('boolean');
+        expect(isClosed('/a/b.txt', compile('/', 'Redirect 403 /a'), inner)).toBe(true);
       }),
       { seed: 35, numRuns: 500 },
     );
-    expect(count).toBeGreaterThan(100);
   });
+});
+
+describe(compilePattern.name, () => {
+  it.each([
+    [String.raw`\Aa\z`, 'a', 'Aaz'],
+    ['a$', 'a', 'a\n'],
+    ['^a.b', 'a\nb', 'ab'],
+    ['a(?i)b[c-e]', 'aBD', 'ABD'],
+    ['(a(?i)b)c', 'aBc', 'aBC'],
+    ['(?i)a(?-i)b', 'Ab', 'AB'],
+    ['^[]a-]+$', ']-a', 'b'],
+    [String.raw`^[^\x22[:digit:]]$`, 'a', '7'],
+    [String.raw`(?P<name>a)\1\ \_`, 'aa _', 'a _'],
+  ])('reads %s as PCRE does', (source, matching, other) => {
+    expect([compilePattern(source)?.test(matching), compilePattern(source)?.test(other)]).toEqual([true, false]);
+  });
+
+  it.each(['(?>a)', 'a++', String.raw`\Qa\E`, String.raw`\h`, '(?x)a', '(*ANY)a', '[[:punct:]]', '[a', '(a'])(
+    'refuses %s',
+    (source) => {
+      expect(compilePattern(source)).toBeNull();
+    },
+  );
 });

@@ -1,18 +1,21 @@
 import type { HtaccessNote } from '#libs/contracts';
-import { evaluateAccess, isAccessDirective, listSelectiveLines } from './access.js';
-import { parseDirectives, type Directive } from './directives.js';
-import { explainDiversion, findDiversion } from './diversion.js';
 import {
-  ABOUT_HANDLERS,
-  type HandlerLine,
-  listClosingHandlers,
-  matchHandledFiles,
-  namesOnlyPhp,
-  readHandlerLine,
-} from './handlers.js';
+  type Access,
+  ANYBODY,
+  compileAccess,
+  isAccessDirective,
+  listAdmittingLines,
+  listUnenforcedBlocks,
+} from './access.js';
+import { type Directive, type FileFault, parseDirectives } from './directives.js';
+import { explainDiversion } from './diversion.js';
+import { compileEnvSetting, type EnvSetting } from './environment.js';
+import { compileExpression } from './expression.js';
+import { ABOUT_HANDLERS, type HandlerLine, listClosingHandlers, namesOnlyPhp, readHandlerLine } from './handlers.js';
 import { noteOn, noteOnFault, noteOnPassengerEntry, noteOnShortTags } from './notes.js';
-import { ABOUT_PASSENGER, findPassengerLine, matchApplicationFiles } from './passenger.js';
-import { literal, MAX_PATTERN_LENGTH, translatePattern, wildcardsToPattern } from './pattern.js';
+import { ABOUT_PASSENGER, findPassengerLine } from './passenger.js';
+import { compilePattern, wildcardsToPattern } from './pattern.js';
+import { every, not, type Test } from './request.js';
 import { readRewrites, type Rewrite } from './rewrites.js';
 
 /** An `.htaccess`. Each character of its directory and its text stands for one byte. */
@@ -24,35 +27,39 @@ export interface HtaccessFile {
   readonly isPassengerEntry?: boolean;
 }
 
-export interface PathRule {
-  /** A regular expression for nginx, of printable ASCII without quotes. */
-  readonly pattern: string;
-  readonly isClosed: boolean;
+/** The top level of a file, or a section such as `<Files>` or `<If>` in it. */
+export interface Section {
+  /** Apache merges the sections of all files in this order, and a later one overrides an earlier one. */
+  readonly level: 'directory' | 'files' | 'if';
+  readonly applies: Test;
+  readonly access: Access;
+  /** The `Redirect` lines with an error status. */
+  readonly refusals: readonly { readonly test: Test; readonly doubt: HtaccessNote | undefined }[];
+  /** Ends with the last rule that can refuse a request, or else with the last one that stops. */
+  readonly rewrites: readonly Rewrite[];
+  readonly handlers: readonly HandlerLine[];
+  readonly turnsPhpOff: boolean;
+  /** Whether it sets `PUBLIC_VARIABLE`. */
+  readonly publishes: boolean;
+  /** Why the section closes more than it names: it has a password, or it is not known to which requests it applies. */
+  readonly doubt: HtaccessNote | undefined;
 }
 
-/** A path is refused if any list closes it. In each list the first matching rule counts. */
-export interface AccessRules {
-  /** From `Order`, `Allow` and `Deny`, for the path of a file. */
-  readonly byHost: readonly PathRule[];
-  /** From `Require`, for the path of a file. */
-  readonly byRequire: readonly PathRule[];
-  /** From rewrite rules and handlers, for the whole path of a request. */
-  readonly byPath: readonly PathRule[];
-  /** The source code and data of applications for Passenger. */
-  readonly ofApplications: readonly PathRule[];
-  /** Scripts that cannot run. This list and the next one close only files that exist. */
-  readonly byHandler: readonly PathRule[];
-  /** The files that a rewrite into a subdirectory hides. */
-  readonly byDiversion: readonly PathRule[];
-  /** The exceptions from `PRIVATE_FILE`. */
-  readonly published: readonly PathRule[];
+/** What one file denies. */
+export interface HtaccessRules {
+  readonly directory: string;
+  /** Only the sections that can affect a decision. */
+  readonly sections: readonly Section[];
+  readonly envSettings: readonly EnvSetting[];
+  /** The file's `RewriteEngine`. It is `inherited` if there are only other lines of mod_rewrite, and null without any. */
+  readonly engine: 'on' | 'off' | 'inherited' | null;
+  readonly application: { readonly isNode: boolean } | null;
+  /** Set if the file cannot be read as a whole. It may then deny anything. */
+  readonly fault: HtaccessNote | null;
+  /** The lines that are not applied as they are written. */
+  readonly notes: readonly HtaccessNote[];
 }
 
-/** These two bound the time that one site's rules can cost nginx for each request. */
-const MAX_PATTERNS = 100;
-const MAX_DIRECTORIES = 1000;
-/** Bounds one site's share of the configuration, which the agent renders and stores. */
-const MAX_CHARACTERS = 256 * 1024;
 /** Lines that have no effect of their own, or ask for what nginx does anyway. */
 const HARMLESS =
   /^(Rewrite(Engine|Base|Cond|Rule)\b|Auth\w+ |Options( +(None|-\w+|\+?FollowSymLinks|\+?SymLinksIfOwnerMatch))+$|DirectoryIndex( +index\.(php|html?))+$)/i;
@@ -61,263 +68,186 @@ export const WITHOUT_PHP = /^(php_(flag|value) +engine +(off|0|false)\b|SetHandl
 /** Set with `SetEnv`, this variable publishes files although their names match `PRIVATE_FILE`. */
 export const PUBLIC_VARIABLE = 'DIRECTORATE_PUBLIC';
 
-const ANY_PHP_FILE = String.raw`.*\x2ephp(?:/|\z)`;
+const ABOUT_UNKNOWN =
+  'Only Apache can evaluate this line, so its denial applies to every request that it might concern. ' +
+  'Simplify the line, or turn Apache on.';
+const ABOUT_PASSWORD =
+  'Without Apache, this password closes its paths to everybody. Turn Apache on, or protect the directory in the settings of the site.';
+const ABOUT_HIDDEN =
+  'Requests are not sent to this page, and visitors get 403 for the existing files that the rule hides. Turn Apache on to apply it.';
+const ABOUT_UNENFORCED =
+  'Without Apache, visitors cannot be blocked by this. Block their addresses or host names, or turn Apache on.';
 
-export const NO_RULES: AccessRules = {
-  byHost: [],
-  byRequire: [],
-  byPath: [],
-  ofApplications: [],
-  byHandler: [],
-  byDiversion: [],
-  published: [],
-};
+const NO_RULES = { sections: [], envSettings: [], engine: null, application: null, fault: null, notes: [] };
 
-/** Finds what a site's `.htaccess` files deny, and which of their lines have no effect without Apache. */
-export function translateHtaccess(files: readonly HtaccessFile[]): { rules: AccessRules; notes: HtaccessNote[] } {
-  const translation = new Translation();
-  const depthOf = ({ directory }: HtaccessFile): number => directory.split('/').length;
-  const sorted = files.toSorted(
-    (one, other) => depthOf(one) - depthOf(other) || (one.directory < other.directory ? -1 : 1),
-  );
-  for (const file of sorted) translation.addFile(file);
-  return { rules: translation.finish(), notes: translation.notes };
+/** Returns rules that close the directory of a file that cannot be read. */
+export function closeDirectory(directory: string, fault: FileFault): HtaccessRules {
+  const note = noteOnFault(directory, fault);
+  return { ...NO_RULES, directory, fault: note, notes: [note] };
 }
 
-/** Keeps the rules that Apache does not enforce itself, because it ignores `php_flag engine off` and Passenger's lines. */
-export const selectRulesBesideApache = ({ byPath, ofApplications, published }: AccessRules): AccessRules => ({
-  ...NO_RULES,
-  ofApplications,
-  published,
-  byPath: byPath
-    .filter(({ pattern, isClosed }) => isClosed && pattern.endsWith(ANY_PHP_FILE))
-    // nginx cannot see whether Apache answers for a directory with its index.php.
-    .map(({ pattern }) => ({
-      pattern: pattern.replace(ANY_PHP_FILE, String.raw`(?:${ANY_PHP_FILE}|(?:.*/)?\z)`),
-      isClosed: true,
-    })),
-});
+export const noteOnUnknown = (directory: string, line: Directive): HtaccessNote =>
+  noteOn(directory, line, 'closed', ABOUT_UNKNOWN);
 
-/** The directory of a file, or a `<Files>` section in it. */
-interface Section {
-  readonly pattern: string | null;
-  readonly kind: 'directories' | 'patterns';
+/** Finds what an `.htaccess` denies to requests with this method, and which of its lines have no effect without Apache. */
+export function compileHtaccess(
+  { directory, text, isPassengerEntry = false }: HtaccessFile,
+  method = 'GET',
+): HtaccessRules {
+  if (isPassengerEntry) return { ...NO_RULES, directory, notes: [noteOnPassengerEntry(directory)] };
+  const { directives, fault } = parseDirectives(text, method);
+  if (fault !== null) return closeDirectory(directory, fault);
+  const compiler = new Compiler(directory, method, listClosingHandlers(directives));
+  const application = findPassengerLine(directives);
+  if (application !== null) compiler.notes.push(noteOn(directory, application.line, 'closed', ABOUT_PASSENGER));
+  compiler.addSection(
+    directives.filter((directive) => directive !== application?.line),
+    { level: 'directory', applies: () => true },
+  );
+  const { sections, envSettings, notes } = compiler;
+  const engine = directives.findLast(({ name }) => name === 'rewriteengine')?.args[0]?.toLowerCase();
+  const hasRewriteLines = directives.some(({ name }) => name.startsWith('rewrite'));
+  return {
+    directory,
+    sections,
+    envSettings,
+    engine: engine === 'on' || engine === 'off' ? engine : hasRewriteLines ? 'inherited' : null,
+    application,
+    fault: null,
+    notes: notes.sort((one, other) => one.line - other.line),
+  };
+}
+
+interface Place extends Pick<Section, 'level' | 'applies'> {
+  /** The start of a section whose condition cannot be evaluated. */
+  readonly unknownLine?: Directive | undefined;
   readonly namesOnlyPhp?: boolean;
 }
 
-/** Collects rules in the order in which Apache merges them, in which a later rule overrides an earlier one. */
-class Translation {
+const isRefusal = ({ name, args }: Directive): boolean =>
+  /^redirect(match)?$/.test(name) && /^([45]\d\d|gone)$/i.test(args[0] ?? '');
+const isPublishing = ({ name, args }: Directive): boolean =>
+  name === 'setenv' && args[0] === PUBLIC_VARIABLE && (args[1] ?? '') !== '';
+const canRefuse = ({ effect }: Rewrite): boolean => effect === 'forbids' || effect === 'hides';
+
+class Compiler {
+  readonly sections: Section[] = [];
+  readonly envSettings: EnvSetting[] = [];
   readonly notes: HtaccessNote[] = [];
-  private readonly ofDirectories = { byHost: [] as PathRule[], byRequire: [] as PathRule[] };
-  private readonly ofFiles = { byHost: [] as PathRule[], byRequire: [] as PathRule[] };
-  private readonly rewrites: PathRule[] = [];
-  private readonly unconditional = new Set<string>();
-  private readonly ofApplications: PathRule[] = [];
-  /** Apache lets the handler of a section override that of an extension. */
-  private readonly handlers = { ofExtensions: [] as PathRule[], ofSections: [] as PathRule[] };
-  /** The lines that have made extensions scripts. */
-  private readonly scriptLines: { directory: string; setting: string; extensions: ReadonlySet<string> }[] = [];
-  private readonly byDiversion: PathRule[] = [];
-  private readonly published: PathRule[] = [];
-  private readonly left = { patterns: MAX_PATTERNS, directories: MAX_DIRECTORIES, characters: MAX_CHARACTERS };
-  private directory = '/';
-  /** Matches the directory of the current file. */
-  private base = '/';
-  private closingHandlers: ReadonlySet<Directive> = new Set();
 
-  addFile({ directory, text, isPassengerEntry = false }: HtaccessFile): void {
-    this.directory = directory;
-    this.base = literal(directory);
-    if (isPassengerEntry) {
-      const isClosed = this.add(this.ofApplications, matchApplicationFiles(this.base, false), true);
-      this.notes.push(noteOnPassengerEntry(directory, isClosed ? 'closed' : 'exposed'));
-      return;
-    }
-    const { directives, fault } = parseDirectives(text);
-    const everything = `^${this.base.slice(0, -1)}(?:/|\\z)`;
-    if (fault !== null) {
-      // The file may deny anything. If no rule is left for its directory, the whole site has to be closed.
-      this.unconditional.add(this.reserve(everything, 'directories') ? everything : '^/');
-      this.notes.push(noteOnFault(directory, fault));
-      return;
-    }
-    const first = this.notes.length;
-    const application = findPassengerLine(directives);
-    if (application !== null)
-      this.withhold(
-        this.ofApplications,
-        application.line,
-        matchApplicationFiles(this.base, application.isNode),
-        ABOUT_PASSENGER,
-      );
-    const others = directives.filter((directive) => directive !== application?.line);
-    this.closingHandlers = listClosingHandlers(others);
-    this.addHandlerExceptions(others, everything);
-    this.addSection(others, { pattern: everything, kind: 'directories' });
-    const rewrites = readRewrites(directives, directory);
-    const diverting = this.addDiversion(directives, rewrites);
-    this.addRewrites(rewrites.filter(({ directive }) => directive !== diverting));
-    for (const note of this.notes.splice(first).sort((one, other) => one.line - other.line)) this.notes.push(note);
-  }
+  constructor(
+    private readonly directory: string,
+    private readonly method: string,
+    private readonly closingHandlers: ReadonlySet<Directive>,
+  ) {}
 
-  finish(): AccessRules {
-    const { ofDirectories, ofFiles } = this;
-    return {
-      byHost: inOrderOfPriority([...ofDirectories.byHost, ...ofFiles.byHost]),
-      byRequire: inOrderOfPriority([...ofDirectories.byRequire, ...ofFiles.byRequire]),
-      byPath: inOrderOfPriority([
-        ...this.rewrites,
-        ...[...this.unconditional].map((pattern) => ({ pattern, isClosed: true })),
-      ]),
-      ofApplications: this.ofApplications,
-      byHandler: inOrderOfPriority([...this.handlers.ofExtensions, ...this.handlers.ofSections]),
-      byDiversion: inOrderOfPriority(this.byDiversion),
-      published: this.published,
+  addSection(directives: readonly Directive[], place: Place): void {
+    const { directory } = this;
+    const access = compileAccess(directives, this.method);
+    const isClosed = access.byHost?.(ANYBODY) === false || access.byRequire?.(ANYBODY) === false;
+    const admitting = listAdmittingLines(directives);
+    const password = admitting.find(({ text }) => isClosed && /^require\s+(valid-user|user|group)\b/i.test(text));
+    for (const line of admitting) this.note(line, isClosed ? 'closed' : 'ignored');
+    for (const line of listUnenforcedBlocks(directives)) this.note(line, 'exposed', ABOUT_UNENFORCED);
+    const denials = {
+      refusals: directives.filter(isRefusal).map((line) => this.compileRefusal(line)),
+      rewrites: this.compileRewrites(directives),
+      handlers: directives.flatMap((line) => readHandlerLine(line) ?? []),
+      turnsPhpOff: directory !== '/' && directives.some((line) => this.turnsPhpOff(line)),
     };
-  }
-
-  private addSection(directives: readonly Directive[], section: Section): void {
-    const { pattern, kind } = section;
-    const access = evaluateAccess(directives);
-    const lists = kind === 'directories' ? this.ofDirectories : this.ofFiles;
-    if (access.byHost !== null || access.byRequire !== null) {
-      if (this.reserve(pattern, kind)) {
-        for (const list of ['byHost', 'byRequire'] as const)
-          if (access[list] !== null) lists[list].push({ pattern, isClosed: !access[list] });
-        const isClosed = access.byHost === false || access.byRequire === false;
-        for (const line of listSelectiveLines(directives)) this.note(line, isClosed ? 'closed' : 'exposed');
-      } else for (const line of directives.filter(isAccessDirective)) this.note(line, 'exposed');
-    }
-    for (const directive of directives) if (!isAccessDirective(directive)) this.addOther(directive, section);
-  }
-
-  private addOther(directive: Directive, section: Section): void {
-    const { name, args, text, children } = directive;
-    const { base } = this;
-    const handler = readHandlerLine(directive);
-    if (name === '<files' || name === '<filesmatch') {
-      const source = args.at(-1) ?? '';
-      const isWildcard = name === '<files' && args[0] !== '~';
-      const pattern = translatePattern(isWildcard ? wildcardsToPattern(source) : source, '(?<=/)');
-      const files = pattern === null ? null : `^${base}(?:.*/)?(?=[^/]*\\z)[^/]*?${pattern}`;
-      this.addSection(children, { pattern: files, kind: 'patterns', namesOnlyPhp: namesOnlyPhp(directive) });
-    } else if (handler?.isScript === true) {
-      this.addScripts(directive, handler, section);
-    } else if (name === 'setenv' && args[0] === PUBLIC_VARIABLE && (args[1] ?? '') !== '') {
-      if (!this.add(this.published, section.pattern, false)) this.note(directive, 'ignored');
-    } else if (WITHOUT_PHP.test(text) && this.directory !== '/') {
-      this.close(directive, `^${base}${ANY_PHP_FILE}`, 'directories');
-    } else if (name === 'redirectmatch' && /^(4\d\d|gone)$/i.test(args[0] ?? '')) {
-      const pattern = translatePattern(args[1] ?? '', '^');
-      this.close(directive, pattern === null ? null : `^(?=${base}).*?${pattern}`, 'patterns');
-    } else if (name === 'redirect' && /^(4\d\d|gone)$/i.test(args[0] ?? '')) {
-      this.close(directive, `^(?=${base})${literal((args[1] ?? '').replace(/\/$/, ''))}(?:/|\\z)`, 'directories');
-    } else if (!HARMLESS.test(text)) {
-      const effect = children.some(isAccessDirective) ? 'exposed' : 'ignored';
-      this.notes.push(noteOnShortTags(this.directory, directive) ?? noteOn(this.directory, directive, effect));
-      // The condition of a section such as `<If>` may be met.
-      for (const child of children) if (readHandlerLine(child)?.isScript === true) this.addOther(child, section);
+    const { refusals, rewrites, handlers, turnsPhpOff } = denials;
+    const denies = isClosed || turnsPhpOff || refusals.length > 0 || rewrites.some(canRefuse);
+    const unknown = denies && place.unknownLine !== undefined ? noteOnUnknown(directory, place.unknownLine) : undefined;
+    if (unknown !== undefined) this.notes.push(unknown);
+    const doubt = unknown ?? (password && noteOn(directory, password, 'closed', ABOUT_PASSWORD));
+    const publishes = directives.some(isPublishing);
+    if (denies || publishes || handlers.length + rewrites.length > 0 || directives.some(isAccessDirective))
+      this.sections.push({ level: place.level, applies: place.applies, access, ...denials, publishes, doubt });
+    let branches: (Test | null)[] = [];
+    for (const directive of directives) {
+      if (directive.name === '<if') branches = [];
+      if (isAccessDirective(directive) || directive.name.startsWith('<limit')) continue;
+      if (directive.name.startsWith('<')) this.addSection(directive.children, enter(directive, place, branches));
+      else this.addLine(directive, place);
     }
   }
 
-  private addScripts(directive: Directive, handler: HandlerLine, section: Section): void {
-    const { extensions, setting } = handler;
-    const rules = extensions === null ? this.handlers.ofSections : this.handlers.ofExtensions;
-    const pattern = section.pattern === null ? null : matchHandledFiles(handler, section.pattern);
-    if (this.scriptLines.length < MAX_PATTERNS)
-      this.scriptLines.push({ directory: this.directory, setting, extensions: new Set(extensions) });
-    if (this.closingHandlers.has(directive)) {
-      if (!this.add(rules, pattern, true)) this.note(directive, 'exposed');
-    } else if (section.namesOnlyPhp === true) {
-      this.add(rules, pattern, true);
-      this.note(directive, 'ignored');
-    } else this.withhold(rules, directive, pattern, ABOUT_HANDLERS);
-  }
-
-  /** Serves the extensions again that a file above has made scripts, and this one makes ordinary files. */
-  private addHandlerExceptions(directives: readonly Directive[], section: string): void {
-    const above = this.scriptLines.filter(({ directory }) => this.directory.startsWith(directory));
-    for (const handler of directives.map(readHandlerLine)) {
-      if (handler === null || handler.isScript) continue;
-      const extensions = (handler.extensions ?? []).filter((extension) => {
-        const causes = above.filter((line) => line.extensions.has(extension));
-        return causes.length > 0 && causes.every(({ setting }) => setting === handler.setting);
-      });
-      if (extensions.length > 0)
-        this.add(this.handlers.ofExtensions, matchHandledFiles({ ...handler, extensions }, section), false);
-    }
-  }
-
-  /** Returns the rule that sends the directory's requests into a subdirectory, if there is one. */
-  private addDiversion(directives: readonly Directive[], rewrites: readonly Rewrite[]): Directive | null {
-    const engine = directives.findLast(({ name }) => name === 'rewriteengine');
-    // The rewrite rules of a directory replace those above it.
-    if (this.byDiversion.length > 0 && (engine !== undefined || rewrites.length > 0))
-      this.add(this.byDiversion, `^${this.base}`, false, 'directories');
-    const diversion = engine?.args[0]?.toLowerCase() === 'off' ? null : findDiversion(rewrites, this.directory);
-    if (diversion === null) return null;
-    this.withhold(
-      this.byDiversion,
-      diversion.directive,
-      diversion.pattern,
-      explainDiversion(diversion, this.directory),
+  private turnsPhpOff(line: Directive): boolean {
+    return (
+      WITHOUT_PHP.test(line.text) || (this.closingHandlers.has(line) && line.args.some((one) => /^\.?php$/i.test(one)))
     );
-    return diversion.directive;
   }
 
-  private addRewrites(rewrites: readonly Rewrite[]): void {
-    const lastForbidding = rewrites.findLastIndex(({ effect, pattern }) => effect === 'forbids' && pattern !== null);
-    const isNeeded = (index: number): boolean => index <= lastForbidding || this.rewrites.length > 0;
-    const rules: PathRule[] = [];
-    for (const [index, { directive, effect, pattern, isBuiltIn }] of rewrites.entries()) {
-      const isRule = effect !== 'other' && isNeeded(index);
-      if (isRule && this.reserve(pattern, 'patterns')) rules.push({ pattern, isClosed: effect === 'forbids' });
-      else if (!isBuiltIn) this.note(directive, effect === 'forbids' ? 'exposed' : 'ignored');
+  private addLine(directive: Directive, place: Place): void {
+    const { text } = directive;
+    const setting = compileEnvSetting(directive);
+    if (setting !== null) this.envSettings.push(setting);
+    if (this.closingHandlers.has(directive)) return;
+    if (readHandlerLine(directive)?.isScript === true) {
+      if (place.namesOnlyPhp === true) this.note(directive, 'ignored');
+      else this.note(directive, 'closed', ABOUT_HANDLERS);
+      return;
     }
-    // Within one file, the first matching rule counts.
-    this.rewrites.push(...rules.reverse());
+    const isApplied =
+      isRefusal(directive) || isPublishing(directive) || (WITHOUT_PHP.test(text) && this.directory !== '/');
+    if (!isApplied && !HARMLESS.test(text))
+      this.notes.push(noteOnShortTags(this.directory, directive) ?? noteOn(this.directory, directive, 'ignored'));
   }
 
-  private close(directive: Directive, pattern: string | null, kind: 'directories' | 'patterns'): void {
-    if (pattern !== null && pattern.length <= MAX_PATTERN_LENGTH && this.unconditional.has(pattern)) return;
-    if (this.reserve(pattern, kind)) this.unconditional.add(pattern);
-    else this.note(directive, 'exposed');
+  private compileRefusal(line: Directive): Section['refusals'][number] {
+    const source = line.args[1] ?? '';
+    const prefix = source.replace(/\/?$/, '/');
+    if (line.name === 'redirect') return { test: ({ path }) => `${path}/`.startsWith(prefix), doubt: undefined };
+    const pattern = compilePattern(source);
+    const doubt = pattern === null ? noteOnUnknown(this.directory, line) : undefined;
+    if (doubt !== undefined) this.notes.push(doubt);
+    return { test: ({ path }) => pattern?.test(path) ?? null, doubt };
   }
 
-  private withhold(rules: PathRule[], directive: Directive, pattern: string | null, explanation: string): void {
-    const isClosed = this.add(rules, pattern, true);
-    const why = isClosed
-      ? explanation
-      : 'The files that this line protects can be downloaded. Move them out of the document root.';
-    this.notes.push(noteOn(this.directory, directive, isClosed ? 'closed' : 'exposed', why));
+  private compileRewrites(directives: readonly Directive[]): Rewrite[] {
+    const { directory } = this;
+    const isOff = directives.findLast(({ name }) => name === 'rewriteengine')?.args[0]?.toLowerCase() === 'off';
+    const rewrites = isOff ? [] : readRewrites(directives, directory);
+    for (const rewrite of rewrites) {
+      const { directive, effect, diversion, unknownLine, isBuiltIn } = rewrite;
+      if (canRefuse(rewrite) && unknownLine !== undefined) this.notes.push(noteOnUnknown(directory, unknownLine));
+      else if (diversion !== null) this.note(directive, 'closed', explainDiversion(diversion, directory));
+      else if (effect === 'hides') this.note(directive, 'ignored', ABOUT_HIDDEN);
+      else if (effect !== 'forbids' && !isBuiltIn) this.note(directive, 'ignored');
+    }
+    // A rule that stops also makes an exception from the rules of the directories above.
+    const isNeeded = (rewrite: Rewrite): boolean =>
+      canRefuse(rewrite) || (rewrite.effect === 'stops' && directory !== '/');
+    return rewrites.slice(0, rewrites.findLastIndex(isNeeded) + 1);
   }
 
-  private add(
-    rules: PathRule[],
-    pattern: string | null,
-    isClosed: boolean,
-    kind: Section['kind'] = 'patterns',
-  ): boolean {
-    if (!this.reserve(pattern, kind)) return false;
-    rules.push({ pattern, isClosed });
-    return true;
-  }
-
-  private reserve(pattern: string | null, kind: 'directories' | 'patterns'): pattern is string {
-    if (pattern === null || this.left[kind] === 0) return false;
-    if (pattern.length > Math.min(MAX_PATTERN_LENGTH, this.left.characters)) return false;
-    this.left.characters -= pattern.length;
-    this.left[kind] -= 1;
-    return true;
-  }
-
-  private note(directive: Directive, effect: HtaccessNote['effect']): void {
-    this.notes.push(noteOn(this.directory, directive, effect));
+  private note(directive: Directive, effect: HtaccessNote['effect'], explanation?: string): void {
+    this.notes.push(noteOn(this.directory, directive, effect, explanation));
   }
 }
 
-/** Rules after the last one that closes something change nothing, because a path is open by default. */
-function inOrderOfPriority(merged: readonly PathRule[]): PathRule[] {
-  const rules = merged.toReversed();
-  return rules.slice(0, rules.findLastIndex(({ isClosed }) => isClosed) + 1);
+/** `branches` has the conditions of the `<If>` and `<ElseIf>` sections before this one, and gets its own. */
+function enter(start: Directive, outer: Place, branches: (Test | null)[]): Place {
+  const isFiles = start.name.startsWith('<files');
+  const own = isFiles ? compileFileTest(start) : compileBranchTest(start);
+  const earlier = start.name.startsWith('<else') ? branches : [];
+  const tests = [...earlier.map((test): Test | null => test && ((scope) => not(test(scope)))), own];
+  if (/^<(else)?if$/.test(start.name)) branches.push(own);
+  return {
+    level: isFiles && outer.level !== 'if' ? 'files' : 'if',
+    applies: (scope) => every([outer.applies, ...tests], (test) => (test === null ? null : test(scope))),
+    unknownLine: tests.includes(null) ? start : outer.unknownLine,
+    namesOnlyPhp: namesOnlyPhp(start),
+  };
+}
+
+function compileFileTest({ name, args }: Directive): Test | null {
+  const source = args.at(-1) ?? '';
+  const pattern = compilePattern(name === '<files' && args[0] !== '~' ? wildcardsToPattern(source) : source);
+  return pattern && (({ file }) => pattern.test(file.slice(file.lastIndexOf('/') + 1)));
+}
+
+function compileBranchTest({ name, args }: Directive): Test | null {
+  if (name === '<else') return () => true;
+  return name === '<if' || name === '<elseif' ? compileExpression(args.join(' ')) : null;
 }

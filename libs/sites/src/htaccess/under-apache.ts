@@ -13,7 +13,7 @@ const ABOUT_FOREIGN_HANDLERS = 'This handler does not exist here, so visitors ge
 /** Lists the lines of a site's `.htaccess` files that have no effect although the site uses Apache. */
 export function listNotesUnderApache(files: readonly HtaccessFile[]): HtaccessNote[] {
   return files.flatMap(({ directory, text, isPassengerEntry = false }) => {
-    if (isPassengerEntry) return [noteOnPassengerEntry(directory, 'closed')];
+    if (isPassengerEntry) return [noteOnPassengerEntry(directory)];
     const { directives, fault } = parseDirectives(text);
     // Of the faults, only a long line stops Apache, too.
     if (fault !== null) return fault.text.length > MAX_LINE_BYTES ? [noteOnFault(directory, fault)] : [];

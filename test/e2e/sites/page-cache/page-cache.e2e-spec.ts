@@ -176,7 +176,7 @@ describe('a purge and a restart of PHP', () => {
   it('differ in what they renew, and change nothing in a dry run', async () => {
     const before = await served();
     expect(await cli('sites restart-php shop --dry-run')).toMatch(
-      /restart PHP of shop.example[^]*purge the page cache/,
+      /end all processes of shop.example[^]*restart PHP of shop.example[^]*purge the page cache/,
     );
     expect(await served()).toEqual(before);
     await cli('sites purge-cache shop --wait');
@@ -184,6 +184,7 @@ describe('a purge and a restart of PHP', () => {
     expect([pagesPurgedAt > before.pagesPurgedAt!, phpRestartedAt]).toEqual([true, before.phpRestartedAt]);
     expect((await readStatus()).purgedAt).toBe(pagesPurgedAt);
     expect(await restartsPhp(cluster.manager, 'shop', () => post('restart-php', owner))).toBe(true);
+    expect(((await served()).processesEndedAt ?? '') > (before.processesEndedAt ?? '')).toBe(true);
   });
 
   it('cost no revision, outdate no ETag, and outlast a rollback', async () => {

@@ -36,6 +36,7 @@ async function checkPrivacy(cluster: HostingCluster, blog: CachedBlog): Promise<
   await cluster.writePage(blog.site, 'wp-content/mu-plugins/visitors.php', VISITORS_PLUGIN);
   for (const [way, options] of Object.entries(WAYS)) {
     const path = `${POST}?way=${way}`;
+    await blog.visit(path, FIRST, '--user-agent', 'carol');
     const alice = await blog.visit(path, FIRST, '--user-agent', 'alice', ...options);
     const bob = await blog.visit(path, FIRST, '--user-agent', 'bob');
     const gotAlices = [alice, bob].map(({ text }) => text.includes('page for alice'));
@@ -48,6 +49,8 @@ async function checkPrivacy(cluster: HostingCluster, blog: CachedBlog): Promise<
   const bars = [own, anonymous, await blog.owner.request(POST)].map(({ text }) => text.includes('id="wpadminbar"'));
   expectEqual(bars, [true, false, true], 'who sees the admin bar: the owner, a visitor after him, the owner again');
 
+  // The first visit of a URL is never stored.
+  await blog.visit('/?first=head', FIRST);
   await blog.visit('/?first=head', FIRST, '--head');
   const afterHead = await blog.visit('/?first=head', FIRST);
   expectEqual([afterHead.cache, afterHead.text.includes('</html>')], ['HIT', true], 'the page after a HEAD request');

@@ -15,6 +15,12 @@ export async function markPhpRestarted(tx: EntityManager, siteIds: readonly stri
   ]);
 }
 
+/** Like `markPhpRestarted`, and also makes the nodes end every other process of these sites. */
+export async function markProcessesEnded(tx: EntityManager, siteIds: readonly string[]): Promise<void> {
+  await markPhpRestarted(tx, siteIds);
+  await tx.query(`UPDATE site SET ${advance('processes_ended_at')} WHERE id = ANY ($1)`, [siteIds]);
+}
+
 /**
  * Notes that the commands of an operation replace files or databases of a site. When they have ended, the site's PHP
  * is restarted, and only then does the operation end.

@@ -40,7 +40,7 @@ export class SiteCachesController {
     return this.answer(reply, await this.caches.purgePages(actor, id, dryRun), waitSeconds);
   }
 
-  /** Restarts a site's PHP on all app servers, discards its compiled scripts, and purges its page cache. */
+  /** Restarts a site's PHP on all app servers, ends its other processes, discards its compiled scripts, and purges its page cache. */
   @Post('restart-php')
   @HttpCode(202)
   @Creates('not-found')

@@ -1,13 +1,14 @@
 import { Injectable } from '@nestjs/common';
+import { messagesVersionOf } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
-import { Reports } from '../../fleet/node-reports/reports.js';
+import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { type Actor, recordedActor } from '../../platform/actor/actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { type AdvisedSite, SitesService } from '../core/sites.service.js';
-import { markPagesPurged, markPhpRestarted } from '../model/cache-times.js';
+import { markPagesPurged, markProcessesEnded } from '../model/cache-times.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import { describeOutdated, findCacheSupport } from '../core/page-cache-status.js';
 
@@ -48,12 +49,14 @@ export class SiteCaches {
 
   async restartPhp(actor: Actor, siteId: string, dryRun: boolean): Promise<ChangeResult<AdvisedSite>> {
     const site = await this.sites.getUnarchived(siteId);
-    const support = findCacheSupport(await this.reports.readAll());
+    const nodes = await this.reports.readAll();
+    const support = findCacheSupport(nodes);
     const advice = support.outdatedNames.length === 0 ? [] : [describeOutdated(support, 'PHP is not restarted there')];
     if (advice.length > 0 && support.outdatedNames.length === support.reportingCount)
       throw new DomainError('conflict', advice.join(' '));
+    advice.push(...describeSurvivors(nodes));
     const title = `Restart PHP of ${site.name}`;
-    return this.send({ actor, site, dryRun, action: ACTIONS.restart, title, mark: markPhpRestarted, advice });
+    return this.send({ actor, site, dryRun, action: ACTIONS.restart, title, mark: markProcessesEnded, advice });
   }
 
   private send({ site: { id, name }, mark, advice, ...frame }: CacheRequest): Promise<ChangeResult<AdvisedSite>> {
@@ -71,6 +74,15 @@ export class SiteCaches {
     });
   }
 }
+
+/** An agent of release 0.4 replaces only PHP itself. */
+const describeSurvivors = (nodes: readonly ReportingNode[]): string[] =>
+  nodes
+    .filter(({ roles, report }) => roles.includes('app-server') && messagesVersionOf(report?.agentVersion) === 4)
+    .map(
+      ({ name }) =>
+        `The agent on ${name} is older than release 0.5, so the site's other processes keep running there. To end them, suspend and resume the site.`,
+    );
 
 /**
  * Each request sends a document to every app server, and makes the site slow for a moment. Users are counted

@@ -1,15 +1,16 @@
 import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type { HtaccessNote } from '#libs/contracts';
-import { PREPEND_SCRIPT, readHtaccessFiles, SCAN_PAGES_SCRIPT, SpawnRunner } from '#libs/host';
+import { embedFile, PREPEND_SCRIPT, readHtaccessFiles, SCAN_PAGES_SCRIPT, SpawnRunner } from '#libs/host';
 import { type inheritHtaccess, PRIVATE_FILE } from '#libs/sites';
 import { isolateParser } from '../../shared/isolate-parser.js';
 import { oneLine } from '../../shared/one-line.js';
 import { asSiteUser, type RunAsSite } from '../../shared/site-user.js';
-import { translateFiles } from '../../sites/htaccess/translate-files.js';
+import { examineFiles } from '../../sites/htaccess/examine-files.js';
 import type { ChosenPages } from './import-source.js';
 import { readTexts } from './source-files.js';
 
+const OPEN_MODES = embedFile(import.meta.url, './open-modes.pl');
 const SHOWN_NOTES = 10;
 const WARNING_LENGTH = 500;
 /** PHP reads no `.user.ini` above the document root, which the owner may move to one of these directories. */
@@ -45,6 +46,13 @@ export async function protectPages(
     ...(await checkHtaccessFiles(uid, directory, usesApache)),
   ];
   return warnings.map((warning) => oneLine(warning, WARNING_LENGTH));
+}
+
+/** Lets nginx read the unpacked files, except those that were private by their mode. Returns a warning about those. */
+export async function openModes(asUser: RunAsSite, directory: string): Promise<string[]> {
+  const names = (await readOutput(asUser, '/usr/bin/perl', ['-e', OPEN_MODES, directory])).split('\0').slice(0, -1);
+  const warning = `Visitors get 403 for files that not everybody may read, such as ${names.join(', ')}`;
+  return names.length === 0 ? [] : [oneLine(warning, WARNING_LENGTH)];
 }
 
 /** Whether a warning of `protectPages` is about something that stays broken or open until the owner acts. */
@@ -124,7 +132,7 @@ async function scanFiles(asUser: RunAsSite, directory: string): Promise<string[]
 
 async function checkHtaccessFiles(uid: number, directory: string, usesApache: boolean): Promise<string[]> {
   const { files } = await readHtaccessFiles(new SpawnRunner(), uid, directory);
-  const { notes, noteCount } = await translateFiles(files, usesApache);
+  const { notes, noteCount } = await examineFiles(files, usesApache);
   const warnings = notes.flatMap(({ file, line, effect, explanation = USUAL_EXPLANATIONS[effect] }) =>
     explanation === null ? [] : [`${file}:${line}: ${explanation}`],
   );

@@ -70,10 +70,6 @@ describe.skipIf(!canServe)('a site with Apache', () => {
     other = { ...(await rig.createSite('other', 58_222, { 'index.php': ECHO, 'a.txt': 'private' })), usesApache: true };
     await symlink(join(rig.homeOf(other), 'html/a.txt'), join(rig.homeOf(shop), 'html/link.txt'));
     expect((await rig.serve(shop, other)).failures).toEqual([]);
-    await vi.waitFor(async () => {
-      await rig.reconcile();
-      expect(await answer('/uploads/index.php')).toBe('403');
-    });
   });
   afterAll(() => rig.close());
 

@@ -1,14 +1,9 @@
-import { execFile } from 'node:child_process';
-import { chown, mkdir, rm, symlink, lchown, writeFile } from 'node:fs/promises';
+import { chown, symlink, lchown } from 'node:fs/promises';
 import { join } from 'node:path';
-import { promisify } from 'node:util';
-import fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
-import { renderStoreNginx, translateHtaccess } from '#libs/sites';
 import { canServe, WebRig } from '../../testing/web-rig.js';
 
-const SOON = { timeout: 30_000, interval: 100 };
 const ECHO = '<?php echo rtrim("$_SERVER[SCRIPT_NAME] $_SERVER[PATH_INFO]$_SERVER[QUERY_STRING]");';
 const scripts = (...names: string[]): Record<string, string> => Object.fromEntries(names.map((name) => [name, ECHO]));
 const files = (...names: string[]): Record<string, string> => Object.fromEntries(names.map((name) => [name, name]));
@@ -92,11 +87,6 @@ describe.skipIf(!canServe)('applications on nginx', { timeout: 60_000 }, () => {
     const { status, body } = await rig.get(site(user), path, method);
     return status === 200 ? body : status;
   };
-  const waitForStatus = (user: string, path: string, status: number): Promise<void> =>
-    vi.waitFor(async () => {
-      expect((await rig.reconcile()).failures).toEqual([]);
-      expect((await rig.get(site(user), path)).status).toBe(status);
-    }, SOON);
 
   beforeAll(async () => {
     rig = await WebRig.create();
@@ -108,8 +98,7 @@ describe.skipIf(!canServe)('applications on nginx', { timeout: 60_000 }, () => {
     await symlink(join(home, 'shared'), join(home, 'html/linked'));
     await lchown(join(home, 'html/linked'), 58_201, 58_201);
     await chown(join(home, 'shared'), 58_201, 58_201);
-    await rig.serve(...sites.values());
-    await waitForStatus('drupal', '/web.config', 403);
+    expect((await rig.serve(...sites.values())).failures).toEqual([]);
   }, 60_000);
   afterAll(() => rig.close(), 60_000);
 
@@ -207,22 +196,15 @@ describe.skipIf(!canServe)('applications on nginx', { timeout: 60_000 }, () => {
       noteCount: 2,
       notes: [
         { file: 'staging/.htaccess', line: 3, text: 'Require valid-user', effect: 'closed' },
-        { file: '.htaccess', line: 4, text: 'RewriteRule ^old$ /new [R=301,L]', effect: 'ignored' },
+        {
+          file: '.htaccess',
+          line: 4,
+          text: 'RewriteRule ^old$ /new [R=301,L]',
+          effect: 'ignored',
+          explanation: expect.stringContaining('not sent to this page') as string,
+        },
       ],
     });
-  });
-
-  it('keeps the rules through a restart of the agent, and follows a change', async () => {
-    const search = vi.spyOn(rig.port, 'readHtaccessFiles').mockRejectedValue(new Error('The store does not answer'));
-    await rig.restartAgent();
-    const { steps, aim } = await rig.reconcile();
-    expect(steps).not.toContain('nginx: new configuration');
-    search.mockRestore();
-    await rm(join(rig.homeOf(site('cloud')), 'html/data/.htaccess'));
-    await rig.part.examineHtaccess(site('cloud').id);
-    await waitForStatus('cloud', '/data/ada/files/a.txt', 200);
-    // With the same aim, the agent would report the reload as a repair of drift.
-    expect((await rig.reconcile()).aim).not.toBe(aim);
   });
 
   it('closes only the directory of a file that cannot be translated, and applies the end of a long file', async () => {
@@ -234,53 +216,7 @@ describe.skipIf(!canServe)('applications on nginx', { timeout: 60_000 }, () => {
     const { notes } = await rig.part.examineHtaccess(site('laravel').id);
     expect(notes).toMatchObject([{ file: 'odd/.htaccess', line: 1, effect: 'closed' }]);
     expect(notes[0]?.explanation).toContain('longer than 8 KB');
-    await waitForStatus('laravel', '/odd/a.txt', 403);
+    expect(await answer('laravel', '/odd/a.txt')).toBe(403);
     expect([await answer('laravel', '/long/a.txt'), await answer('laravel', '/a.txt')]).toEqual([403, 'public/a.txt']);
-  });
-
-  it('never gives nginx a pattern that it rejects', async () => {
-    const parts = [
-      ...String.raw`()[]{}|*+?^$.\-,"';/ !aZz019é`.split(''),
-      '(?:',
-      '(?!',
-      '(?i)',
-      '(?<',
-      '\\w',
-      '\\1',
-      '\\b',
-      '{2,1}',
-      '{2}',
-      '[a-z]',
-      '[:alpha:]',
-      '(a)',
-      '\0',
-    ];
-    const texts = fc.sample(fc.array(fc.constantFrom(...parts), { minLength: 1, maxLength: 6 }), {
-      seed: 35,
-      numRuns: 2000,
-    });
-    const many = texts.map((text, index) => {
-      const source = text.join('');
-      const lines = `<FilesMatch ${source}>\nDeny from all\n</FilesMatch>\n<Files ${source}>\nRequire all denied\n</Files>\nRewriteRule ${source} - [F]\nAddHandler cgi-script ${source}\nRewriteCond %{REQUEST_URI} ${source}\nRewriteRule (.*) public/$1\n<Files ${source}>\nSetHandler cgi-script\n</Files>`;
-      const { rules: accessRules } = translateHtaccess([
-        { directory: index % 2 === 0 ? '/' : `/${source}/`, text: lines },
-      ]);
-      return {
-        user: `u${index}`,
-        domains: [`u${index}.example`],
-        mode: 'php' as const,
-        certificate: null,
-        redirect: false,
-        store: 'trial',
-        storeState: 'working' as const,
-        accessRules,
-      };
-    });
-    expect(many.filter(({ accessRules }) => accessRules.byHost.length > 0).length).toBeGreaterThan(300);
-    const state = join(rig.root, 'trial');
-    await mkdir(join(state, 'log'), { recursive: true });
-    await writeFile(join(state, 'nginx.conf'), renderStoreNginx('trial', many, { ...rig.places, state }));
-    const { stderr } = await promisify(execFile)('/usr/sbin/nginx', ['-t', '-c', join(state, 'nginx.conf')]);
-    expect(stderr).toMatch(/test is successful/);
   });
 });

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { chown, mkdir, symlink, writeFile } from 'node:fs/promises';
+import { chmod, chown, mkdir, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
@@ -96,6 +96,14 @@ const FILES = {
     'RewriteEngine On\nRewriteCond %{HTTP_HOST} example$\nRewriteCond %{REQUEST_URI} !/public/\nRewriteRule ^(.*)$ /by-host/public/$1',
   'fallback/.htaccess': 'RewriteEngine On\nRewriteCond %{REQUEST_FILENAME} !-f\nRewriteRule ^(.*)$ public/$1 [L]',
 };
+const OLDER_FILES = {
+  'sitemap.php': FILES['sitemap.php'],
+  'short.php': FILES['short.php'],
+  'late/index.php': `<?php echo "a"; ?><p><? $password = "${SECRET}"; ?>`,
+  'quoted.php': `<?php /* ?> <? a */ $tags = '?> <? b'; echo "ran";`,
+  'on/.user.ini': 'short_open_tag = On',
+  'on/short.php': FILES['short.php'],
+};
 
 describe.skipIf(!canServe)('private files', () => {
   let rig: WebRig;
@@ -110,27 +118,21 @@ describe.skipIf(!canServe)('private files', () => {
     expect(body).not.toContain(SECRET);
     return status === 200 ? body : status;
   }
-  /** Has the files of these sites read, and waits until nginx applies the result to a path. */
-  async function applyFiles(user: string, path: string, status: number): Promise<void> {
-    await rig.part.examineHtaccess(site(user).id);
-    await vi.waitFor(async () => {
-      expect((await rig.reconcile()).failures).toEqual([]);
-      expect((await rig.get(site(user), path)).status).toBe(status);
-    });
-  }
+  const expectStatus = async (user: string, path: string, status: number): Promise<void> =>
+    expect((await rig.get(site(user), path)).status).toBe(status);
 
   beforeAll(async () => {
     rig = await WebRig.create();
     sites.set('nginx', { ...(await rig.createSite('nginx', 58_241, FILES)), hasShortTags: true });
     sites.set('apache', { ...(await rig.createSite('apache', 58_242, FILES)), hasShortTags: true, usesApache: true });
-    sites.set('older', await rig.createSite('older', 58_243, { 'sitemap.php': FILES['sitemap.php'] }));
+    sites.set('older', await rig.createSite('older', 58_243, OLDER_FILES));
+    sites.set('olderapache', { ...(await rig.createSite('olderapache', 58_246, OLDER_FILES)), usesApache: true });
     sites.set('sub', await rig.createSite('sub', 58_244, { 'index.html': 'former' }));
     sites.set('subapache', {
       ...(await rig.createSite('subapache', 58_245, { 'index.html': 'former' })),
       usesApache: true,
     });
     expect((await rig.serve(...sites.values())).failures).toEqual([]);
-    for (const user of ['nginx', 'apache']) await applyFiles(user, '/node/app.js', 403);
   });
   afterAll(() => rig.close());
 
@@ -187,7 +189,7 @@ describe.skipIf(!canServe)('private files', () => {
       };
       sites.set(user, { ...(await rig.createSite(user, 58_241 + sites.size, files)), documentRoot: 'public' });
       await rig.serve(...sites.values());
-      await applyFiles(user, '/closed/a.txt', 403);
+      await vi.waitFor(() => expectStatus(user, '/closed/a.txt', 403));
       expect(await answer(user, 'a.txt')).toBe('public');
     },
   );
@@ -196,12 +198,68 @@ describe.skipIf(!canServe)('private files', () => {
     expect(await answer('older', 'sitemap.php')).toBe('<?xml version="1.0"?><a>1</a>');
   });
 
+  it.each(['older', 'olderapache'])('refuses the scripts whose code %s would show after a short tag', async (user) => {
+    const paths = ['short.php', 'short.php/a', 'late/', 'quoted.php', 'on/short.php'];
+    expect(await Promise.all(paths.map((path) => answer(user, path)))).toEqual([403, 403, 403, 'ran', 'ran']);
+  });
+
+  describe.each(['nginx', 'apache'])('by their mode, with %s', (user) => {
+    beforeAll(async () => {
+      await rig.write(site(user), {
+        ...secrets('modes/backup.tar.gz', 'modes/group.txt', 'modes/inner/a.txt', 'modes/start/index.html'),
+        'modes/inner/a.php': runs('ran'),
+        'modes/open.txt': 'open',
+        'modes/offered.zip': 'offered',
+        'modes/.htaccess': `RewriteEngine on
+          RewriteRule ^to-(.*) $1
+          Header append Cache-Control max-age=7
+          Options +Indexes
+          <Files offered.zip>\nSetEnv DIRECTORATE_PUBLIC 1\n</Files>`,
+      });
+      const modes = {
+        'backup.tar.gz': 0o600,
+        'group.txt': 0o640,
+        'start/index.html': 0o600,
+        'offered.zip': 0o600,
+        inner: 0o700,
+      };
+      for (const [path, mode] of Object.entries(modes)) {
+        await chown(join(rig.homeOf(site(user)), 'html/modes', path), site(user).uid, site(user).uid);
+        await chmod(join(rig.homeOf(site(user)), 'html/modes', path), mode);
+      }
+    });
+
+    it.each(['backup.tar.gz', 'group.txt', 'inner/a.txt', 'inner/', 'start/'])('refuses %s', async (path) => {
+      const file = Buffer.from(`${rig.places.www}/${user}/html/modes/${path}`).toString('base64');
+      for (const headers of [{}, { range: 'bytes=0-20' }, { 'x-directorate-readable': `-${file}` }])
+        expect(await answer(user, `modes/${path}`, headers)).toBe(403);
+    });
+
+    it.runIf(user === 'apache')(
+      'tests the file that a rewrite leads to, and keeps scripts and offered files',
+      async () => {
+        const paths = ['to-backup.tar.gz', 'to-inner/a.txt', 'to-open.txt', 'inner/a.php', 'offered.zip'];
+        expect(await Promise.all(paths.map((path) => answer(user, `modes/${path}`)))).toEqual([
+          403,
+          403,
+          'open',
+          'ran',
+          'offered',
+        ]);
+        const { headers } = await rig.send(site(user), '/modes/to-open.txt');
+        expect([headers['cache-control'], headers['x-directorate-file']]).toEqual(['max-age=7', undefined]);
+        expect((await rig.get(site(user), '/modes/to-open.txt', 'POST')).body).toBe('open');
+      },
+    );
+  });
+
   describe('of an import', () => {
     let count = 0;
     async function importFiles(
       user: string,
       files: Record<string, string>,
       links: Record<string, string> = {},
+      modes: Record<string, number> = {},
     ): Promise<string> {
       const source = join(rig.root, `source-${(count += 1)}`);
       for (const [path, text] of Object.entries(files)) {
@@ -209,6 +267,7 @@ describe.skipIf(!canServe)('private files', () => {
         await writeFile(join(source, path), text);
       }
       for (const [path, target] of Object.entries(links)) await symlink(target, join(source, path));
+      for (const [path, mode] of Object.entries(modes)) await chmod(join(source, path), mode);
       const { uid } = site(user);
       await chown(join(rig.homeOf(site(user)), 'html'), uid, uid);
       const wanted = { site: site(user), source, from: 'public_html/app', www: rig.places.www, now: new Date() };
@@ -228,7 +287,7 @@ describe.skipIf(!canServe)('private files', () => {
         'public_html/application/.htaccess': 'Deny from all',
       });
       expect(warnings).toContain('copied to the start of its .htaccess: public_html/.htaccess\n');
-      await applyFiles(user, '/', status);
+      await expectStatus(user, '/', status);
       expect(await answer(user, '', { authorization: `Basic ${btoa('ada:open')}` })).toBe(
         user === 'sub' ? 403 : 'members',
       );
@@ -245,7 +304,7 @@ describe.skipIf(!canServe)('private files', () => {
           'public_html/app/index.html': 'open',
           ...secrets('public_html/app/a.yml', 'public_html/app/a.htm', 'public_html/app/error_log'),
         });
-        await applyFiles(user, '/', 200);
+        await expectStatus(user, '/', 200);
         for (const path of ['a.yml', 'a.htm', 'error_log']) expect(await answer(user, path), path).toBe(403);
         expect(warnings).toMatch(
           /Rewrite rules that deny.*such as error_log.*\.htaccess:5: Only files that end in \.php/s,
@@ -258,7 +317,21 @@ describe.skipIf(!canServe)('private files', () => {
         'public_html/.htaccess': '/gone',
       });
       expect(warnings).toContain('The site is closed');
-      await applyFiles(user, '/', 403);
+      await expectStatus(user, '/', 403);
+    });
+
+    it.each([
+      ['sub', 0o644],
+      ['subapache', 0o644],
+      ['sub', 0o640],
+    ])('stay private by their mode in %s, if other files have mode %d', async (user, usual) => {
+      const files = { 'page.html': 'page', 'index.php': runs('ran'), ...secrets('backup.tar.gz', 'old/a.txt') };
+      const modes = { 'page.html': usual, 'index.php': 0o600, 'backup.tar.gz': 0o600, 'old/a.txt': usual, old: 0o700 };
+      const inApp = <Value>(byName: Record<string, Value>): Record<string, Value> =>
+        Object.fromEntries(Object.entries(byName).map(([name, value]) => [`public_html/app/${name}`, value]));
+      expect(await importFiles(user, inApp(files), {}, inApp(modes))).toContain('not everybody may read');
+      const answers = await Promise.all(Object.keys(files).map((path) => answer(user, path)));
+      expect(answers).toEqual(['page', 'ran', 403, 403]);
     });
 
     it('get short tags if they use them, although the site has none', async () => {

@@ -22,6 +22,12 @@ if (is_file('status')) http_response_code((int) file_get_contents('status'));
 while (is_file('hold') && touch('held')) { usleep(20000); clearstatcache(); }
 echo json_encode(['id' => uniqid('', true), 'cookie' => $_SERVER['HTTP_COOKIE'] ?? ''], JSON_PRETTY_PRINT), str_repeat(' ', 2000);`;
 const PERMIT = 'X-Page-Cache-Seconds: 600';
+/** Asks for a stranger's pass, which gets the headers in `?h[]=`. Shows what PHP knew of the visitor. */
+const TWO_PASSES = `<?php
+$pass = $_SERVER['HTTP_DIRECTORATE_CACHE_PASS'] ?? 'uncached';
+if ($pass === 'visitor') exit(header('X-Page-Cache-Render: stranger'));
+if ($pass === 'stranger') foreach ($_GET['h'] as $line) header($line);
+echo json_encode([$pass, getenv('REMOTE_ADDR'), getenv('HTTP_X_FORWARDED_FOR'), getenv('HTTP_CF_IPCOUNTRY')]);`;
 
 describe.skipIf(!canServe)('the page cache', { timeout: 120_000 }, () => {
   let rig: WebRig;
@@ -56,6 +62,7 @@ describe.skipIf(!canServe)('the page cache', { timeout: 120_000 }, () => {
     const files = {
       'index.php': PAGE,
       'style.css': 'body{}',
+      'passes.php': TWO_PASSES,
       'headers.php': `<?php header('${PERMIT}'); echo json_encode(getallheaders());`,
       'feed.php': `<?php header('ETag: "1"'); isset($_SERVER['HTTP_IF_NONE_MATCH']) ? http_response_code(304) : print 'news';`,
       'purge.php': '<?php touch(getenv("DIRECTORATE_PURGE_FILE"));',
@@ -76,7 +83,8 @@ describe.skipIf(!canServe)('the page cache', { timeout: 120_000 }, () => {
     [[PERMIT]],
     [[PERMIT, 'Vary: Accept-Encoding, Cookie']],
     [['Cache-Control: public, max-age=60']],
-    [['Cache-Control: max-age=0', 'Cache-Control: s-maxage=86400']],
+    [['Cache-Control: max-age=0', 'Cache-Control: s-maxage=86400, stale-if-error=86400']],
+    [[PERMIT, 'Cache-Control: max-age=0, must-revalidate']],
   ])('stores a page with the headers %j', async (headers) => {
     expect(await isStored(newPage(...headers))).toBe(true);
   });
@@ -88,6 +96,9 @@ describe.skipIf(!canServe)('the page cache', { timeout: 120_000 }, () => {
     [['Expires: Fri, 01 Jan 2100 00:00:00 GMT']],
     [['X-Page-Cache-Seconds: 0']],
     [['Cache-Control: public, max-age=60, s-maxage=0']],
+    [['Cache-Control: public, max-age=60, s-maxage=60']],
+    [['Cache-Control: public, max-age=60, must-revalidate']],
+    [['Cache-Control: s-maxage=60, stale-if-error=60', 'Cache-Control: Proxy-Revalidate']],
     [[PERMIT, 'Set-Cookie: cart=1']],
     [[PERMIT, 'Cache-Control: public', 'Cache-Control: Private']],
     [[PERMIT, 'Cache-Control: no-store']],
@@ -116,6 +127,42 @@ describe.skipIf(!canServe)('the page cache', { timeout: 120_000 }, () => {
     const anonymous = await read(path);
     expect(new Set([personal, anonymous, await read(path, headers)]).size).toBe(3);
     expect(await read(path)).toBe(anonymous);
+  });
+
+  it('keeps the date of a stored page, so that browsers and CDNs know its age', async () => {
+    const { path } = await store();
+    const { date = '' } = (await rig.send(shop, path)).headers;
+    await expect.poll(() => Date.now() - Date.parse(date)).toBeGreaterThan(2000);
+    expect((await rig.send(shop, path)).headers).toMatchObject({ 'x-page-cache': 'HIT', date });
+  });
+
+  describe('for an application that asks to render a page as for a stranger', () => {
+    const visitor = { 'x-forwarded-for': '198.51.100.7', 'cf-ipcountry': 'DE' };
+    const pathWith = (header: string) => `/passes.php?h[]=${encodeURIComponent(header)}`;
+
+    it('stores a page whose request says nothing about the visitor’s address', async () => {
+      const answers = [await rig.send(shop, pathWith(PERMIT), 'GET', visitor), await rig.send(shop, pathWith(PERMIT))];
+      const page = JSON.stringify(['stranger', '192.31.196.1', false, false]);
+      expect(answers.map(({ headers, body }) => [headers['x-page-cache'], body.toString()])).toEqual([
+        ['MISS', page],
+        ['HIT', page],
+      ]);
+    });
+
+    it.each(['X-Other: 1', 'Status: 403', 'Status: 503', 'Location: /soon', 'X-Page-Cache-Render: stranger'])(
+      'gives the visitor a page of their own if the stranger gets %s',
+      async (header) => {
+        const { status, body } = await rig.send(shop, pathWith(header), 'GET', visitor);
+        expect([status, JSON.parse(body.toString())]).toEqual([200, ['uncached', '127.0.0.1', '198.51.100.7', 'DE']]);
+      },
+    );
+
+    it('does not let a visitor claim to be the stranger', async () => {
+      const claim = { ...visitor, 'directorate-cache-pass': 'stranger' };
+      const path = `${pathWith(PERMIT)}&claimed`;
+      for (const headers of [{ ...claim, cookie: 'login=1' }, claim]) await read(path, headers);
+      expect(await read(path)).not.toContain('198.51.100.7');
+    });
   });
 
   it('ignores the cookies of analytics, and hides them from a page that it may store', async () => {

@@ -1,0 +1,282 @@
+import type { Stats } from 'node:fs';
+import type { HtaccessNote } from '#libs/contracts';
+import { type CheckedRequest, decideAccess, type Decision, isApplicationFile, PAGE_CACHE } from '#libs/sites';
+import { CpuBudget } from './cpu-budget.js';
+import { HtaccessCache, type KnownFile } from './htaccess-cache.js';
+import { type Asked, isPersonal, readAsStranger, readKind, readVariable, variesInCache } from './request-variables.js';
+import { areShortTagsOn, hasShortOpenTag } from './short-tags.js';
+import { signatureOf, type SiteFiles } from './site-files.js';
+
+export interface Verdict {
+  readonly isClosed: boolean;
+  /** Whether a stranger would be refused. */
+  readonly isPersonal?: boolean;
+  /** Whether some of the visitors who would get the same page from the page cache might be refused. */
+  readonly needsHitChecks?: boolean;
+  /** The one static file that Apache may send, because `www-data` can read it. */
+  readonly readable?: string | undefined;
+}
+
+/** The file that a request names. */
+interface Target extends Pick<CheckedRequest, 'path' | 'file' | 'kind'> {
+  readonly root: string;
+  readonly stats: Stats | undefined;
+  /** The directories on the way that exist, as URL paths from `/` on. */
+  readonly directories: readonly string[];
+}
+
+/** A decision, which holds while the same files are on the path and the same variables have the same values. */
+interface Remembered extends Decision {
+  readonly isPersonal: boolean;
+  readonly needsHitChecks?: boolean;
+  readonly chain: readonly KnownFile[];
+  readonly values: readonly (readonly [name: string, value: string])[];
+}
+
+const MAX_DEPTH = 100;
+const DECIDE_MS = 100;
+/** How long the NFS client trusts what it knows about a file (`actimeo=1`). */
+const NFS_CACHE_MS = 1000;
+const MAX_WATCHED = 50;
+const MAX_REMEMBERED_BYTES = 4 * 2 ** 20;
+const MAX_FILE_CACHE_BYTES = 48 * 2 ** 20;
+const MAX_SCRIPT_BYTES = 2 ** 20;
+
+const TOO_COSTLY = 'Matching its patterns needs too much CPU time. Simplify them, or turn Apache on.';
+const SHORT_TAGS =
+  'has code after <?, which PHP would send to visitors, so they get 403. Put short_open_tag = On into .user.ini, and restart PHP.';
+
+const describeNote = ({ file, line, explanation = '' }: HtaccessNote): string =>
+  `${file.slice(-70)}:${line} closes more than it names. ${explanation}`;
+
+/** Decides the requests of one site by the files that are on their paths at that moment. */
+export class SiteChecker {
+  /** Why a request was last refused although Apache might have answered it, and the files that have caused this. */
+  private doubt: { readonly text: string; readonly signatures: ReadonlyMap<string, string> } | null = null;
+  private readonly budget = new CpuBudget();
+  private readonly htaccess: HtaccessCache;
+  private readonly decisions = new Map<string, Remembered>();
+  /** When each file was last revalidated, by its signature. */
+  private readonly revalidatedAtMs = new Map<string, number>();
+  /** Whether each script has a short open tag, by its signature. */
+  private readonly shortTags = new Map<string, boolean>();
+  private rememberedBytes = 0;
+  /** Until when the page cache may have a page that depends on each `.htaccess`. */
+  private readonly watchedUntilMs = new Map<string, number>();
+  /** The site's settings at its last request. A warning holds only for these. */
+  private settings = { traits: '', documentRoot: '' };
+
+  constructor(
+    private readonly files: SiteFiles,
+    purgePageCache: () => void,
+  ) {
+    this.htaccess = new HtaccessCache(files, this.budget, () => (this.usesPageCache ? purgePageCache() : undefined));
+  }
+
+  private get usesPageCache(): boolean {
+    return this.settings.traits.includes('c');
+  }
+
+  /** An estimate of the memory in use. */
+  get bytes(): number {
+    return this.htaccess.bytes + this.rememberedBytes;
+  }
+
+  get warning(): { readonly text: string; readonly usesApache: boolean } | null {
+    return this.doubt && { text: this.doubt.text, usesApache: this.settings.traits.includes('a') };
+  }
+
+  /** Returns null if the site's directory is missing. */
+  async check(asked: Asked): Promise<Verdict | null> {
+    const { apacheFile, traits, documentRoot, path } = asked.question;
+    if (apacheFile !== '') {
+      const file = Buffer.from(apacheFile, 'base64').toString('latin1');
+      return { isClosed: !this.files.isReadableByNginx(file), readable: file };
+    }
+    if (traits !== this.settings.traits || documentRoot !== this.settings.documentRoot) {
+      this.settings = { traits, documentRoot };
+      this.doubt = null;
+    }
+    const target = this.findTarget(`${this.files.home}/html${documentRoot}`, path);
+    // nginx may still have a former mount of the store, and so see files whose denials are not visible here.
+    if (target.kind === 'missing' && this.files.stat(this.files.home) === undefined) return null;
+    if (target.directories.length > MAX_DEPTH) return { isClosed: true };
+    if (target.stats !== undefined && this.files.isRemote) await this.revalidate(target, signatureOf(target.stats));
+    while (this.budget.isSpent) await this.budget.waitForCredit();
+    if (this.rememberedBytes > MAX_REMEMBERED_BYTES) this.forgetRequests();
+    if (this.htaccess.bytes > MAX_FILE_CACHE_BYTES) this.forget();
+    return this.decide(asked, target);
+  }
+
+  /** Notices changes that no request would: those that concern cached pages, and the end of a warning's cause. */
+  async checkForChanges(): Promise<void> {
+    const paths = [...this.watchedUntilMs.keys(), ...(this.doubt?.signatures.keys() ?? [])];
+    if (paths.length === 0) return;
+    await this.files.prefetch(paths);
+    this.compareWatchedFiles();
+  }
+
+  private compareWatchedFiles(): void {
+    for (const [path, untilMs] of this.watchedUntilMs) {
+      if (untilMs < performance.now()) this.watchedUntilMs.delete(path);
+      else this.htaccess.load(path);
+    }
+    for (const [path, signature] of this.doubt?.signatures ?? [])
+      if (this.readSignature(path) !== signature) this.doubt = null;
+  }
+
+  /** Frees the memory. The watched files are read again, so that their next change is noticed. */
+  forget(): void {
+    this.compareWatchedFiles();
+    this.forgetRequests();
+    this.htaccess.clear();
+    this.compareWatchedFiles();
+  }
+
+  private forgetRequests(): void {
+    for (const map of [this.decisions, this.revalidatedAtMs, this.shortTags]) map.clear();
+    this.rememberedBytes = 0;
+  }
+
+  private findTarget(root: string, path: string): Target {
+    const script = /^.+?\.php(?=\/)/s.exec(path)?.[0];
+    const file = script === undefined || readKind(this.files.stat(root + script)) === 'directory' ? path : script;
+    const stats = this.files.stat(root + file);
+    const kind = readKind(stats);
+    const way = kind === 'directory' && !file.endsWith('/') ? `${file}/` : file;
+    const directories = ['/'];
+    for (let end = way.indexOf('/', 1); end > 0 && directories.length <= MAX_DEPTH; end = way.indexOf('/', end + 1)) {
+      const directory = way.slice(0, end + 1);
+      if (kind === 'missing' && this.files.stat(root + directory) === undefined) break;
+      directories.push(directory);
+    }
+    return { root, path, file, kind, stats: typeof stats === 'object' ? stats : undefined, directories };
+  }
+
+  /** Another node may have written a denial just before this file, while the NFS client still knows of none. */
+  private async revalidate({ root, directories }: Target, signature: string): Promise<void> {
+    const startMs = performance.now();
+    const lastMs = this.revalidatedAtMs.get(signature);
+    if (lastMs !== undefined && startMs - lastMs < NFS_CACHE_MS) return;
+    const paths = directories.map((directory) => root + directory);
+    // Opening a file costs two operations. A target that was checked before cannot be newer than a denial in one of them.
+    const known =
+      lastMs === undefined ? paths.map((path) => `${path}.htaccess`).filter((path) => this.htaccess.has(path)) : [];
+    await this.files.revalidate([...paths, ...known]);
+    this.revalidatedAtMs.set(signature, startMs);
+    this.rememberedBytes += 150;
+  }
+
+  private decide(asked: Asked, target: Target): Verdict {
+    const { traits, hasPrivateName } = asked.question;
+    const { root, file, kind, directories } = target;
+    const usesApache = traits.includes('a');
+    const chain = directories.map((directory) => this.htaccess.load(`${root}${directory}.htaccess`));
+    const decision = this.applyFiles(asked, target, chain);
+    if (decision.doubt !== undefined)
+      this.warn(
+        describeNote(decision.doubt),
+        chain.map(({ path }) => path),
+      );
+    if (decision.isClosed) return decision;
+    // Apache tests the name of the file that it comes to. nginx sends a file of such a site only when a script asks for that.
+    const isSentByNginx = !usesApache || asked.question.formerAnswer !== '';
+    if (hasPrivateName !== '' && kind === 'file' && isSentByNginx && decision.isPublished !== true)
+      return { isClosed: true };
+    if (traits.includes('s') && this.wouldShowCode(target, traits.slice(traits.indexOf('s') + 1)))
+      return { isClosed: true };
+    const isStatic = kind === 'file' && !file.endsWith('.php');
+    if (this.usesPageCache && !isStatic) this.watch(chain);
+    const isReadable = usesApache && isStatic && this.files.isReadableByNginx(root + file);
+    const needsHitChecks = decision.needsHitChecks === true && !decision.isPersonal;
+    return {
+      isClosed: false,
+      isPersonal: decision.isPersonal,
+      needsHitChecks,
+      readable: isReadable ? root + file : undefined,
+    };
+  }
+
+  private applyFiles(
+    asked: Asked,
+    target: Target,
+    chain: readonly KnownFile[],
+  ): Decision & Pick<Remembered, 'isPersonal' | 'needsHitChecks'> {
+    const { method, traits } = asked.question;
+    const { root, path, file, kind, directories } = target;
+    const hasApplication = (directory: string): boolean =>
+      isApplicationFile(file, directory, false) &&
+      readKind(this.files.stat(`${root}${directory}passenger_wsgi.py`)) === 'file';
+    if (directories.some(hasApplication)) return { isClosed: true, isPersonal: false };
+    const rules = chain.flatMap((one, depth) => this.htaccess.rulesOf(one, directories[depth] ?? '/', method) ?? []);
+    if (rules.every(({ sections, application, fault }) => sections.length === 0 && (application ?? fault) === null))
+      return { isClosed: false, isPersonal: false };
+    const key = `${method} ${traits} ${kind} ${file.length} ${path}`;
+    const read = (name: string): string => readVariable(name, asked, this.files, root);
+    const known = this.decisions.get(key);
+    const isSameChain = known?.chain.length === chain.length && known.chain.every((one, depth) => one === chain[depth]);
+    if (isSameChain && known.values.every(([name, value]) => read(name) === value)) return known;
+
+    const values = new Map<string, string>();
+    const readOnce = (name: string): string => values.get(name) ?? values.set(name, read(name)).get(name) ?? '';
+    const decideFor = (reader: CheckedRequest['read']): Decision =>
+      decideAccess(rules, { path, file, kind, read: reader }, traits.includes('a'));
+    const decision = this.budget.run(DECIDE_MS, () => {
+      const own = decideFor(readOnce);
+      const mayDiffer = !own.isClosed && traits.includes('c') && [...values.keys()].some(isPersonal);
+      const asStranger = (name: string): string => (isPersonal(name) ? readAsStranger(name) : readOnce(name));
+      const needsHitChecks = mayDiffer && [...values.keys()].some(variesInCache);
+      return { ...own, needsHitChecks, isPersonal: mayDiffer && decideFor(asStranger).isClosed };
+    });
+    if (decision === null) {
+      const nearest = `${rules.at(-1)?.directory.slice(1) ?? ''}.htaccess`;
+      return {
+        isClosed: true,
+        isPersonal: false,
+        doubt: { file: nearest, line: 1, text: '', effect: 'closed', explanation: TOO_COSTLY },
+      };
+    }
+    this.decisions.set(key, { ...decision, chain, values: [...values] });
+    // A part of a string keeps the whole request in memory.
+    if (known === undefined) this.rememberedBytes += 1000 + 2 * (key.length + asked.head.length);
+    return decision;
+  }
+
+  private wouldShowCode({ root, file, kind, directories }: Target, phpVersion: string): boolean {
+    const script = kind === 'directory' ? `${file.replace(/\/$/, '')}/index.php` : file;
+    const stats = script.endsWith('.php') ? this.files.stat(root + script) : undefined;
+    if (typeof stats !== 'object') return false;
+    const signature = signatureOf(stats);
+    if (!this.shortTags.has(signature)) {
+      const text = this.files.read(root + script, MAX_SCRIPT_BYTES) ?? '';
+      this.shortTags.set(signature, this.budget.run(DECIDE_MS, () => hasShortOpenTag(text)) ?? /<\?\s/.test(text));
+      this.rememberedBytes += 150;
+    }
+    if (this.shortTags.get(signature) !== true) return false;
+    const settings = directories.map((directory) => `${root}${directory}.user.ini`);
+    const texts = settings.map((path) => this.files.read(path, 2 ** 16) ?? '');
+    if (areShortTagsOn(phpVersion, texts)) return false;
+    this.warn(`${Buffer.from(script.slice(1).slice(-100), 'latin1').toString()} ${SHORT_TAGS}`, [
+      root + script,
+      ...settings,
+    ]);
+    return true;
+  }
+
+  private watch(chain: readonly KnownFile[]): void {
+    const untilMs = performance.now() + PAGE_CACHE.pageSeconds * 1000;
+    for (const { path } of chain)
+      if (this.watchedUntilMs.has(path) || this.watchedUntilMs.size < MAX_WATCHED)
+        this.watchedUntilMs.set(path, untilMs);
+  }
+
+  private warn(text: string, causes: readonly string[]): void {
+    if (this.doubt?.text === text) return;
+    this.doubt = { text, signatures: new Map(causes.map((path) => [path, this.readSignature(path)])) };
+  }
+
+  private readSignature(path: string): string {
+    const stats = this.files.stat(path);
+    return typeof stats === 'object' ? signatureOf(stats) : '';
+  }
+}
