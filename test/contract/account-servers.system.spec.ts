@@ -109,6 +109,31 @@ describe('an account on a running cPanel server', { timeout: 180_000 }, () => {
     expect(readFileSync(staged('databases', 'mysql/acme_wp9.sql'), 'utf8')).toContain('later');
   });
 
+  it('is dumped exactly, also where mysqldump would change values', async () => {
+    const { node, server, asUser, staged } = former;
+    server.sql(String.raw`SET NAMES utf8mb4, sql_mode = ''; USE acme_wp70;
+      CREATE TABLE votes (id serial, lat float NOT NULL DEFAULT 1234567, vote enum('👍 yes', '👎 no', '🤷') DEFAULT '👎 no',
+        code varchar(3) CHARSET cp932, note text, photo blob, twice int AS (lat * 2)) CHARSET utf8mb4;
+      INSERT INTO votes (lat, vote, code, note, photo) VALUES (52.520008, 1, 0x8790, 'NULL', 0x00095C0AFF), (1, 2, 'a', NULL, '');
+      CREATE TABLE prices WITH SYSTEM VERSIONING SELECT 1 AS cents; UPDATE prices SET cents = 2;
+      CREATE TRIGGER mark BEFORE INSERT ON votes FOR EACH ROW SET NEW.note = 'new';
+      CREATE VIEW places AS SELECT lat FROM votes;`);
+    await node.fetch(asUser);
+    onTestFinished(
+      () =>
+        void server.sql('DROP DATABASE copy; DROP TABLE acme_wp70.votes, acme_wp70.prices; DROP VIEW acme_wp70.places'),
+    );
+    server.sql(`CREATE DATABASE copy; USE copy;\n${readFileSync(staged('databases', 'mysql/acme_wp70.sql'), 'utf8')}`);
+    const read = (database: string): string =>
+      execFileSync('mariadb', ['--no-defaults', '-S', server.socket, database], {
+        encoding: 'utf8',
+        input: `INSERT INTO votes () VALUES (), (); UPDATE votes SET vote = 3 WHERE id = 4; SELECT hex(title) FROM posts;
+          SELECT id, lat + 0e0, hex(vote), hex(code), hex(note), hex(photo), twice FROM votes; SELECT count(*) FROM places;
+          SELECT cents, row_start, row_end FROM prices FOR SYSTEM_TIME ALL`,
+      });
+    expect(read('copy')).toBe(read('acme_wp70'));
+  });
+
   it("is read with the account's own password, which names what that cannot read", async () => {
     const { node, backup, asUser } = former;
     await writeFiles(backup, { 'homedir/news/of-root.txt': '' });

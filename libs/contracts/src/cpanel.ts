@@ -24,6 +24,8 @@ export const cpanelCronJob = z.object({ schedule: cronSchedule, command: line(10
 /** What a full backup of a cPanel account has besides its pages. */
 export const cpanelAccount = z.object({
   databases,
+  /** The size of each database's dump, which is 0 if cPanel has failed to write it. Since 0.5. */
+  dumpBytes: z.record(sqlName, z.number().min(0)).optional(),
   users: z.array(cpanelUser).max(CPANEL_OBJECTS_MAX),
   cronJobs: z.array(cpanelCronJob).max(CPANEL_OBJECTS_MAX),
   /** The zone files of the site's domains. Earlier agents send none. */

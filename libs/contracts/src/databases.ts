@@ -70,6 +70,16 @@ export const hostedDatabaseUser = z.object({
   maxConnections: z.int().min(1).optional(),
 });
 
+/** Erases the contacts and settings of the webmail users of a site that have not logged in since `at`. */
+const webmailErasure = z.object({
+  siteId: id,
+  /** Null for all addresses. */
+  address: line(254).nullable(),
+  /** Null for all generations. */
+  generation: z.int().min(1).nullable(),
+  at: instant,
+});
+
 /** A database service that this node runs, or whose external server it manages. */
 export const databaseServer = z.object({
   id,
@@ -93,6 +103,8 @@ export const databaseServer = z.object({
   users: z.array(hostedDatabaseUser).max(50_000),
   /** The data to delete. A database that is neither here nor in `databases` keeps its data, but has no users. */
   purgedIds: z.array(id).max(10_000),
+  /** Set on the service with webmail's database, also while webmail is off. Known to agents since 0.5. */
+  webmail: z.object({ database: sqlName, erasures: z.array(webmailErasure).max(10_000) }).optional(),
 });
 
 /** Where an app server forwards the Unix socket of a database service. */
@@ -143,6 +155,7 @@ export const importGuard = databaseImport.extend({ guardId: id, user: sqlName, p
 
 export type HostedDatabase = z.infer<typeof hostedDatabase>;
 export type HostedDatabaseUser = z.infer<typeof hostedDatabaseUser>;
+export type WebmailErasure = z.infer<typeof webmailErasure>;
 export type DatabaseServer = z.infer<typeof databaseServer>;
 export type DatabaseSocket = z.infer<typeof databaseSocket>;
 export type ObservedDatabaseServer = z.infer<typeof observedDatabaseServer>;

@@ -42,7 +42,8 @@ const PATIENT = { timeout: 20_000 };
 
 const FORMER_HASH = hashDatabasePassword('a password from cPanel');
 const ACCOUNT: CpanelAccount = {
-  databases: ['old_wp', 'old_crm'],
+  databases: ['old_wp', 'old_crm', 'old_lost'],
+  dumpBytes: { old_wp: 200 * 2 ** 20, old_crm: 1000, old_lost: 0 },
   users: [{ name: 'old', passwordHash: FORMER_HASH, databases: ['old_wp', 'old_crm'], isReadOnly: false }],
   cronJobs: [{ schedule: '@daily', command: 'php html/cron.php' }],
   zones: [
@@ -491,6 +492,7 @@ describe('a database', () => {
     const [first, second] = [await addSite('first'), await addSite('second')];
 
     expect(await cli('sites import first cpmove-old.tar.gz --databases typo', 1)).toContain('old_wp, old_crm');
+    expect(problemOf(await importInto(first, 'old_lost')).detail).toContain('old_lost is empty or missing');
     const { virtualIp } = ((await admin.get(first)).body as Schemas['SiteView']).spec;
     const nameServers = { addresses: [virtualIp], nameServers: ['ns.example.net'], contact: 'dns@example.net' };
     await accepted(admin.post('/dns-services', { name: 'main', spec: nameServers }));
@@ -506,6 +508,7 @@ describe('a database', () => {
       passwordHash: FORMER_HASH,
       databases: ['old_wp'],
     });
+    expect(serverOn(one)?.databases.find(({ name }) => name === 'old_wp')?.quotaBytes).toBe(2000 * 2 ** 20);
     expect((await admin.get('/cron-jobs?site=first')).body).toMatchObject({ items: [{ spec: { enabled: false } }] });
     expect((await importInto(first, 'old_wp')).text).toContain('exists already');
     expect(problemOf(await importInto(second, 'old_wp')).code).toBe('name-taken');

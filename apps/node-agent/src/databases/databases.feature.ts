@@ -1,4 +1,6 @@
+import type { CommandPayload } from '#libs/contracts';
 import { SITES_FOLDER } from '#libs/sites';
+import type { CommandContext } from '../commands/command-handlers.js';
 import type { FeatureContext } from '../context.js';
 import type { Feature } from '../feature.js';
 import { type Needs, neededIf } from '../machine/missing-packages.js';
@@ -28,6 +30,15 @@ export function databasesFeature(context: FeatureContext, { backups }: Databases
   });
   const { part, transfers } = databases;
   const siteDumps = new SiteDumps({ sites: () => document()?.sections?.sites?.served ?? [], www: SITES_FOLDER, clock });
+  const report = (
+    order: CommandPayload<'database.dump'>,
+    receiptId: string,
+    command: CommandContext,
+  ): Promise<unknown> => {
+    // The server may take minutes to start, and may need a new document for that.
+    command.releaseJob?.();
+    return transfers.reportInterrupted(order, receiptId);
+  };
   return {
     load: () => Promise.all([part.load(), removeLeftoverDumps(config.databasesDir)]),
     stop: { afterRoles: () => part.stop() },
@@ -35,9 +46,13 @@ export function databasesFeature(context: FeatureContext, { backups }: Databases
     roleDrivers: { database: part.driver },
     commands: {
       'database.dump': (order) => transfers.dump(order),
-      'database.import': (order) => transfers.import(order),
+      'database.import': (order, command) =>
+        command.wasInterrupted === true
+          ? report(order, command.commandId, command)
+          : transfers.import(order, command.commandId),
       'database.site-dump': (order) => siteDumps.transfer(order),
-      'database.guard-import': (order) => transfers.guard(order),
+      'database.guard-import': (order, command) =>
+        command.wasInterrupted === true ? report(order, order.guardId, command) : transfers.guard(order),
     },
     programs: () => part.programs(),
     packages: ({ databaseServers = [], databaseSockets = [] }) => ({

@@ -5,7 +5,9 @@ import type { RoleDriver } from '#libs/redundancy';
 import type { Failure, MachinePart, PartResult, PartWarning } from '../machine-state/part.js';
 import type { RunningProgram } from '../daemons/running-program.js';
 import { oneLine } from '../shared/one-line.js';
+import { StateDirectory } from '../shared/state-directory.js';
 import { DatabaseSockets, type SocketsContext } from './database-sockets.js';
+import { ConnectionRate } from './fairness/connection-rate.js';
 import { describeMissingPackages, HostedService, type ServiceContext } from './hosted-service.js';
 import type { PairedServer, PairMember } from './pair/pair-member.js';
 import type { EffectSink } from '../machine-state/pending-effects.js';
@@ -37,12 +39,14 @@ export class DatabasesPart implements MachinePart {
     forget: async ({ id }) => this.services.get(id)?.member.deactivate(),
   };
   private readonly sockets: DatabaseSockets;
+  private readonly rate: ConnectionRate;
   private readonly services = new Map<string, HostedService>();
   /** Null until the first document has been applied. */
   private machineId: string | null = null;
 
   constructor(private readonly context: DatabasesContext) {
     this.sockets = new DatabaseSockets(context);
+    this.rate = new ConnectionRate(context.commands, new StateDirectory(context.config.stateDir), context.clock);
   }
 
   /** Also finds the services with data on this node, whose servers must stop if the document no longer has them. */
@@ -73,6 +77,7 @@ export class DatabasesPart implements MachinePart {
     let isApplied = false;
     const applied = Promise.all(changed.map((service) => service.refresh())).then(() => (isApplied = true));
     const socketFailures = await this.sockets.reconcile(document?.sections?.databaseSockets ?? []);
+    socketFailures.push(...(await this.rate.reconcile(document?.sections ?? {})));
     if (changed.length > 0) {
       const waited = new AbortController();
       // A node that leaves the cluster waits until its servers have stopped.

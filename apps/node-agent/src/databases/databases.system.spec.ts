@@ -95,6 +95,33 @@ describe('a database service on one node', { timeout: 120_000 }, () => {
     await expect(once(socket, 'data')).rejects.toThrow(/ECONNREFUSED/);
   });
 
+  it('disconnects a node that is no longer in the cluster, and no other', async () => {
+    await apply({ clientAddresses: [...base.clientAddresses, '127.0.0.9', 'fd00::9'] });
+    const logIn = (localAddress: string) =>
+      createConnection({
+        user: 'anna',
+        password: PASSWORD,
+        stream: connect({ host: '127.0.0.1', port: base.port, localAddress }),
+      });
+    const [kept, removed] = [await logIn('127.0.0.1'), await logIn('127.0.0.9')];
+    removed.on('error', () => undefined);
+    await apply({ clientAddresses: [...base.clientAddresses, 'fd00::9'] });
+    await expect(removed.query('SELECT 1')).rejects.toThrow(/closed|lost|ECONNRESET/i);
+    await kept.query('SELECT 1');
+    await kept.end();
+  });
+
+  it.each([
+    ['is removed', [bert]],
+    ['gets another password', [{ ...anna, passwordHash: `*${'A'.repeat(40)}` }, bert]],
+  ])('disconnects a user who %s', async (_change, users) => {
+    await withSql({ user: 'anna', password: PASSWORD, host: '127.0.0.1', port: base.port }, async (sql) => {
+      await apply({ users });
+      await expect(sql('SELECT 1')).rejects.toThrow(/closed|lost|killed/i);
+    });
+    await apply();
+  });
+
   it('turns a MyISAM table into an InnoDB table', async () => {
     const [table] = await node.asUser(
       'bert',

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { DatabaseServer, ObservedDatabaseServer } from '#libs/contracts';
+import { type DatabaseServer, importUserOf, type ObservedDatabaseServer } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { missingPackagesOf } from '#libs/host';
 import type { Log } from '../shared/log.js';
@@ -8,6 +8,8 @@ import { WakeableLoop } from '../shared/wakeable-loop.js';
 import { type AppliedAccounts, applyAccounts } from './accounts/apply-accounts.js';
 import type { RunningImport } from './accounts/plan-accounts.js';
 import { Checkpoints } from './checkpoints/checkpoints.js';
+import { DefinitionSizes } from './fairness/definition-sizes.js';
+import { SessionWatch } from './fairness/session-watch.js';
 import { PairMember } from './pair/pair-member.js';
 import { describeMemoryShortage } from './server/buffer-pool.js';
 import { MariadbServer, type ServerContext } from './server/mariadb-server.js';
@@ -47,6 +49,8 @@ export class HostedService {
   /** Why the buffer pool does not have the configured size, or null. */
   memoryFault: string | null = null;
   private readonly loop: WakeableLoop;
+  private readonly sessions: SessionWatch;
+  private readonly definitions: DefinitionSizes;
   private readonly stopping = new AbortController();
   private condition: Condition = { state: 'starting', detail: '' };
   private accounts: AppliedAccounts | null = null;
@@ -67,6 +71,8 @@ export class HostedService {
       stopping: this.stopping.signal,
       log,
     });
+    this.sessions = new SessionWatch(this.server, log, () => this.listWatchedUsers());
+    this.definitions = new DefinitionSizes(this.server.directory);
     const intervalMs = (): number => (this.condition.state === 'failed' ? RETRY_MS : CHECK_MS);
     this.loop = new WakeableLoop({
       name: 'running a database service',
@@ -82,6 +88,7 @@ export class HostedService {
     const hasChanged = !isDeepStrictEqual(wanted, this.wanted);
     this.wanted = wanted;
     this.loop.start();
+    this.sessions.start();
     return hasChanged;
   }
 
@@ -94,7 +101,7 @@ export class HostedService {
   /** Leaves the server running. */
   async stop(): Promise<void> {
     this.stopping.abort();
-    await this.loop.stop();
+    await Promise.all([this.loop.stop(), this.sessions.stop()]);
     await this.member.detach();
   }
 
@@ -120,6 +127,14 @@ export class HostedService {
       sizes: [...(accounts?.sizes ?? [])],
       troubles: troubles.map(({ id, message }) => ({ id, message: oneLine(message, 300) })),
     };
+  }
+
+  /** A running import or restore has limits of its own. */
+  private listWatchedUsers(): Map<string, string> | null {
+    if (this.wanted?.external !== null || this.condition.state !== 'serving') return null;
+    const users = new Map([...(this.accounts?.ownedUsers ?? [])].map(([name, { siteId }]) => [name, siteId]));
+    for (const id of this.imports.keys()) users.delete(importUserOf({ id }));
+    return users;
   }
 
   private listStuckRollbacks(accounts: AppliedAccounts | null): AppliedAccounts['troubles'] {
@@ -158,7 +173,8 @@ export class HostedService {
       }
     }
     if (isDue || this.condition.state !== 'serving') {
-      this.accounts = await applyAccounts(this.access(), wanted, this.imports);
+      const definitions = wanted.external === null ? this.definitions : null;
+      this.accounts = await applyAccounts(this.access(), wanted, this.imports, definitions);
       this.checkpoints.recover(this.accounts.checkpoints);
       for (const step of this.accounts.steps) log.info('step', { part: `database service ${wanted.name}`, step });
       onChange();
@@ -197,6 +213,9 @@ export class HostedService {
     });
     await server.trimBinaryLog().catch((error: unknown) => {
       this.context.log.warn('the binary log of a database server was not trimmed', { error: messageOf(error) });
+    });
+    await server.setSharedLimits(wanted.clientAddresses).catch((error: unknown) => {
+      this.context.log.warn('the limits of a database server were not set', { error: messageOf(error) });
     });
     await this.resizeBufferPool(wanted);
   }

@@ -8,7 +8,8 @@ import type { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { listHeldSiteIds, readRecoveries } from '../../recovery/model/recovery.js';
 import { readRecentPurges } from '../model/claims.js';
 import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
-import { isToolLogin } from '../model/tool-logins.js';
+import { isToolLogin, nameToolLogin } from '../model/tool-logins.js';
+import { readWebmailErasures, WEBMAIL_ERASURES_SINCE } from '../model/webmail-erasures.js';
 import { chooseServerAddress, findAddress } from './server-address.js';
 import type { SiteAccounts } from './site-accounts.js';
 import { readWebmailAccount } from './tool-accounts.js';
@@ -39,6 +40,11 @@ export async function readDatabaseSections(
       [databases, users] = [databases.concat(webmail.database), users.concat(webmail.user)];
     return { databases, users, purgedIds: purges.filter(({ serviceId }) => serviceId === id).map((purge) => purge.id) };
   };
+  const erasures = await readWebmailErasures(tx);
+  const erasuresOf = (id: string, { messages }: ViewedMachine): Pick<DatabaseServer, 'webmail'> =>
+    id === services[0]?.id && erasures.length > 0 && messages >= WEBMAIL_ERASURES_SINCE
+      ? { webmail: { database: nameToolLogin('webmail', id), erasures } }
+      : {};
   const moving = listMovingAddresses(context);
   const machines = context.machines.map((machine) => ({
     ...machine,
@@ -50,7 +56,11 @@ export async function readDatabaseSections(
     machines.map((machine): [string, DocumentSections] => {
       const servers = services
         .filter(({ spec }) => nodeIdsOf(spec).includes(machine.id))
-        .map((service) => ({ ...describeServer(service, machine, cluster), ...accountsOf(service.id) }));
+        .map((service) => ({
+          ...describeServer(service, machine, cluster),
+          ...accountsOf(service.id),
+          ...erasuresOf(service.id, machine),
+        }));
       const sockets = isAppServer(machine)
         ? services.flatMap((service) => describeSocket(service, machine, cluster))
         : [];

@@ -42,7 +42,7 @@ function listChanged<T extends { readonly id: string }>(before: readonly T[], af
 
 function serverSteps(was: DatabaseServer | undefined, is: DatabaseServer): PlannedStep[] {
   const { databases = [], users = [], purgedIds = [] } = was ?? {};
-  const lists = { databases: [], users: [], purgedIds: [] };
+  const lists = { databases: [], users: [], purgedIds: [], webmail: undefined };
   const verb = is.external === null ? 'run MariaDB for' : 'manage the external server of';
   const purged = is.purgedIds.filter((id) => !purgedIds.includes(id));
   return [
@@ -67,5 +67,8 @@ function serverSteps(was: DatabaseServer | undefined, is: DatabaseServer): Plann
       .filter(({ id }) => !purged.includes(id))
       .map(({ name }) => step(`close the database ${name}`, 'it was deleted; its data is kept')),
     ...(purged.length === 0 ? [] : [step(`permanently delete databases (${purged.length})`, 'they were purged')]),
+    ...(is.webmail === undefined || isDeepStrictEqual(was?.webmail, is.webmail)
+      ? []
+      : [step('permanently delete webmail contacts', 'their mailbox was erased, or its site was purged')]),
   ];
 }

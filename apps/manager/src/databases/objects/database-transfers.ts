@@ -77,14 +77,23 @@ export async function assertNoTransfer(tx: EntityManager, { id, name }: Reportin
 }
 
 /** A customer's dump runs on an app server, and the other transfers on the database's node, so they could overlap. */
-export async function assertDatabaseIsIdle(tx: EntityManager, { id, name, spec }: Database): Promise<void> {
+export async function assertDatabaseIsIdle(
+  tx: EntityManager,
+  {
+    id,
+    name,
+    siteId,
+    spec,
+  }: Pick<Database, 'id' | 'name' | 'siteId'> & { readonly spec: Pick<Database['spec'], 'service'> },
+): Promise<void> {
   const open = await rowsOf(
     tx,
     `SELECT FROM command WHERE state IN ('pending', 'sent')
        AND type IN ('database.dump', 'database.import', 'database.site-dump', 'database.guard-import',
          'backup.create', 'backup.restore')
-       AND (payload ->> 'serviceId' = $1 AND payload ->> 'database' = $2 OR (payload -> 'databaseIds')::jsonb ? $3)`,
-    [spec.service, name, id],
+       AND (payload ->> 'serviceId' = $1 AND payload ->> 'database' = $2 OR (payload -> 'databaseIds')::jsonb ? $3)
+     UNION ALL SELECT FROM site_restore WHERE is_open AND site_id = $4`,
+    [spec.service, name, id, siteId],
   );
   if (open.length === 0) return;
   const hint = 'Wait until that has finished.';

@@ -22,6 +22,7 @@ import {
   nodeIdsOf,
   readDatabaseServices,
 } from '../model/database-service.entity.js';
+import { readWebmailDatabase } from '../model/tool-logins.js';
 import { describeForAdmins, type ServiceCondition, ServiceConditions } from '../status/service-conditions.js';
 import { toStandbyView } from '../status/standby.dto.js';
 import { databaseServiceApi, type DatabaseServiceStatusView, type WrittenService } from './database-service.dto.js';
@@ -109,6 +110,10 @@ export class DatabaseServices extends KindObjects<DatabaseServiceEntity, Written
 
   /** Databases that still exist are already checked, as references. */
   protected override async assertUnused(tx: EntityManager, { id, name }: DatabaseServiceEntity): Promise<void> {
+    if ((await readWebmailDatabase(tx))?.siteId === id)
+      throw new DomainError('conflict', `The database service ${name} has the contacts and settings of webmail.`, {
+        hint: 'To give them up, turn webmail off first: remove its service domain. On another service, webmail starts without them.',
+      });
     const kept = (await readClaims(tx, 'database')).filter(({ serviceId }) => serviceId === id);
     if (kept.length === 0) return;
     throw new DomainError(

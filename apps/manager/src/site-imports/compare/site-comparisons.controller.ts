@@ -1,7 +1,8 @@
 import { Body, Controller, HttpCode, Post, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
-import { ByRoleOnly, RequireScope } from '../../platform/actor/auth.decorators.js';
+import type { Actor } from '../../platform/actor/actor.js';
+import { ByRoleOnly, CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { Creates, Shows } from '../../platform/http/openapi.js';
 import { CompareSite, SiteComparisonView } from './site-comparison.dto.js';
@@ -24,12 +25,13 @@ export class SiteComparisonsController {
   @Creates('not-found')
   @Shows(SiteComparisonView, 200, 'The differences, and what could not be compared.')
   compare(
+    @CurrentActor() actor: Actor,
     @IdParam() id: string,
     @Body() input: CompareSite,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<SiteComparisonView> {
     const stop = new AbortController();
     reply.raw.once('close', () => stop.abort());
-    return this.comparisons.compare(id, input, stop);
+    return this.comparisons.compare(actor, id, input, stop);
   }
 }

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { ChangesModule } from '../../changes/changes.module.js';
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { SitesModule } from '../../sites/sites.module.js';
 import { ComparisonNetwork } from './comparison-network.js';
@@ -7,7 +8,7 @@ import { SiteComparisons } from './site-comparisons.service.js';
 
 /** Compares a site with its old server before DNS is changed. */
 @Module({
-  imports: [MachinesModule, SitesModule],
+  imports: [ChangesModule, MachinesModule, SitesModule],
   controllers: [SiteComparisonsController],
   providers: [ComparisonNetwork, SiteComparisons],
 })

@@ -1,8 +1,10 @@
 import { Injectable, type OnModuleDestroy } from '@nestjs/common';
 import { canonicalAddress } from '#libs/domain';
 import { DomainError } from '#libs/errors';
+import { ReachRules } from '../../changes/reach/reach-rules.js';
 import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
+import type { Actor } from '../../platform/actor/actor.js';
 import { Rehearsal } from '../../platform/database/rehearsal.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -27,6 +29,7 @@ export class SiteComparisons implements OnModuleDestroy {
     private readonly network: ComparisonNetwork,
     private readonly transactor: Transactor,
     private readonly rehearsal: Rehearsal,
+    private readonly reach: ReachRules,
   ) {}
 
   onModuleDestroy(): void {
@@ -34,7 +37,7 @@ export class SiteComparisons implements OnModuleDestroy {
   }
 
   /** The caller aborts `stop` when nobody waits for the result any longer. */
-  async compare(id: string, input: CompareSite, stop: AbortController): Promise<SiteComparisonView> {
+  async compare(actor: Actor, id: string, input: CompareSite, stop: AbortController): Promise<SiteComparisonView> {
     this.rehearsal.refuse('compare sites, because the original cluster answers at their virtual IPs');
     const { name, state, domains, virtualIp } = await this.sites.get(id);
     if (state !== 'active') {
@@ -43,6 +46,8 @@ export class SiteComparisons implements OnModuleDestroy {
       });
     }
     const { oldAddress = null, paths = [], pages = DEFAULTS.pages, seconds = DEFAULTS.seconds } = input;
+    if (oldAddress !== null)
+      await this.reach.assertMayConnect(this.transactor.reader, actor, [{ host: oldAddress, port: 0 }]);
     const site = { domains, oldAddress, paths, pagesMax: pages, ...(await this.listAddresses(virtualIp)) };
     if (this.running.size >= RUNNING_MAX) {
       throw new DomainError('conflict', `${RUNNING_MAX} comparisons are already running.`, {

@@ -112,6 +112,11 @@ function selectDatabases(account: CpanelAccount, names: readonly string[] = acco
     const message = `is not in the backup, which has: ${account.databases.join(', ') || 'no database'}`;
     throw invalidInput([{ pointer: `/databases/${unknown}`, message }]);
   }
+  const undumped = names.find((name) => account.dumpBytes?.[name] === 0);
+  if (undumped !== undefined) {
+    const hint = 'Make a new backup, or select the other databases.';
+    throw new DomainError('conflict', `The dump of ${undumped} is empty or missing in the backup.`, { hint });
+  }
   const select = (databases: readonly string[]): string[] => databases.filter((name) => names.includes(name));
   const users = account.users.map((user) => ({ ...user, databases: select(user.databases) }));
   return {

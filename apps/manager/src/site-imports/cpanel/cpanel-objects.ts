@@ -9,6 +9,7 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { DatabaseUsers } from '../../databases/objects/database-users.service.js';
 import { Databases } from '../../databases/objects/databases.service.js';
+import { chooseImportedQuota } from '../model/database-quota.js';
 
 export interface PlannedObjects {
   readonly changes: Change<unknown>[];
@@ -40,8 +41,11 @@ export class CpanelObjects {
         planned.notes.push(`The ${nounOf(kind)} ${name} exists already, and keeps its settings.`);
       else planned.changes.push(services[kind].creation(actor, { site, name, spec }, { dryRun: false }));
     };
-    // A quota that is below the size of the data would stop the import halfway.
-    for (const name of account.databases) add('database', name, { service, quotaMegabytes: 0 });
+    for (const name of account.databases) {
+      // An agent of release 0.4 does not report the size.
+      const bytes = account.dumpBytes?.[name];
+      add('database', name, { service, quotaMegabytes: bytes === undefined ? 0 : chooseImportedQuota(bytes) });
+    }
     const foreign = await this.findForeignUsers(site, account);
     for (const { name, passwordHash, databases, isReadOnly } of account.users) {
       if (foreign.has(name.toLowerCase()))

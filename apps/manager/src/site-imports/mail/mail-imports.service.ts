@@ -13,6 +13,7 @@ import { Transactor } from '../../platform/database/transactor.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { MailDomains } from '../../mail/objects/mail-domains.service.js';
 import { MailForwarders } from '../../mail/objects/mail-forwarders.service.js';
+import { foreseeGenerations } from '../../mail/model/mailbox-generations.js';
 import { Mailboxes } from '../../mail/objects/mailboxes.service.js';
 import { MailTools } from '../../mail/service/mail-tools.js';
 import { MailConditions } from '../../mail/status/mail-conditions.js';
@@ -55,7 +56,9 @@ export class MailImports {
     } as const;
     const mail = cpanelMail.parse(await this.tools.ask(actor, node, question));
     const { changes, notes } = await this.plan(actor, siteId, mail);
-    const payload = { source, siteId, addresses: mail.mailboxes.map(({ address }) => address) };
+    const addresses = mail.mailboxes.map(({ address }) => address);
+    const generations = await foreseeGenerations(this.transactor.reader, siteId, addresses);
+    const payload = { source, siteId, addresses, ...(Object.keys(generations).length > 0 && { generations }) };
     const command = { type: 'mail.import-cpanel', payload, title: `Copy the messages on ${node.name}` } as const;
     const services = { changes: this.changes, operations: this.operations, outbox: this.outbox };
     const result = await applyImport(services, {

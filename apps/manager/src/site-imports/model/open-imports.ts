@@ -6,6 +6,7 @@ import { assertSitesAreRecovered } from '../../recovery/model/recovery.js';
 
 /** An import, a restore or a dump that uses a site's directory, and that a node has not finished yet. */
 export interface OpenImport {
+  /** Empty for a restore that the manager drives, which keeps no node from other work. */
   readonly machineId: string;
   /** Name of the site. */
   readonly site: string;
@@ -17,7 +18,8 @@ export const openImports = (tx: EntityManager): Promise<OpenImport[]> =>
     `SELECT machine_id AS "machineId", payload->>'site' AS site FROM command
      WHERE type IN ('site.import', 'account.copy-files', 'account.publish', 'wordpress.install', 'backup.restore',
          'database.site-dump')
-       AND payload->>'store' IS NOT NULL AND state IN ('pending', 'sent')`,
+       AND payload->>'store' IS NOT NULL AND state IN ('pending', 'sent')
+     UNION ALL SELECT '', terms->>'site' FROM site_restore WHERE is_open`,
   );
 
 /** Throws while the site's files are being moved or replaced, because files that are written meanwhile could be lost. */

@@ -1,4 +1,5 @@
 import { OWN_SQL_PREFIX } from '#libs/contracts';
+import type { DefinitionSizes } from '../fairness/definition-sizes.js';
 import { type CheckpointRecord, readCheckpoints } from '../server/checkpoint-records.js';
 import { type Sql, type SqlAccess, withSql } from '../server/sql.js';
 
@@ -32,8 +33,10 @@ export interface ObservedAccounts {
   readonly checkpoints: readonly CheckpointRecord[];
 }
 
-export async function observeAccounts(sql: Sql): Promise<ObservedAccounts> {
+export async function observeAccounts(sql: Sql, definitions: DefinitionSizes | null): Promise<ObservedAccounts> {
   const sizes = await readSizes(sql);
+  for (const [name, bytes] of (await definitions?.measure(sql, [...sizes.keys()])) ?? [])
+    sizes.set(name, (sizes.get(name) ?? 0) + bytes);
   const owners = await readOwners(sql);
   const ownedOf = (kind: string): Map<string, Ownership> =>
     new Map(

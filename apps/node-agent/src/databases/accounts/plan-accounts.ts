@@ -10,7 +10,7 @@ import { isIncomplete } from '../server/checkpoint-records.js';
 import { quoteName } from '../server/sql.js';
 import { type ObservedAccounts, OWNERS_TABLE, type Ownership } from './observe-accounts.js';
 
-export type WantedAccounts = Pick<DatabaseServer, 'databases' | 'users' | 'purgedIds'>;
+export type WantedAccounts = Pick<DatabaseServer, 'databases' | 'users' | 'purgedIds' | 'webmail'>;
 
 export interface AccountStep {
   /** The id of the database or user. */
@@ -37,8 +37,11 @@ interface PlannedUser extends HostedDatabaseUser {
 const READING = ['SELECT', 'SHOW VIEW', 'LOCK TABLES'];
 /** A database over its quota keeps these, so that its owner can make it smaller. */
 const SHRINKING = ['DELETE', 'DROP', 'ALTER', 'EXECUTE', 'TRIGGER', 'EVENT', 'CREATE TEMPORARY TABLES'];
+/** These can also add columns and definitions, so a database loses them if it goes on growing. */
+const REDEFINING = ['ALTER', 'TRIGGER', 'EVENT'];
 const GROWING = ['INSERT', 'UPDATE', 'CREATE', 'INDEX', 'REFERENCES', 'CREATE VIEW', 'CREATE ROUTINE', 'ALTER ROUTINE'];
 const REFERRING = ['SELECT', 'SHOW VIEW', 'EXECUTE', 'REFERENCES'];
+const OVERGROWTH_BYTES = 2 ** 30;
 const NO_PASSWORD = `*${'0'.repeat(40)}`;
 
 const accountOf = (user: string): string => `${quoteName(user)}@'%'`;
@@ -199,5 +202,7 @@ function privilegesOf({ isReadOnly, others }: PlannedUser, { quotaBytes }: Hoste
   if (isReadOnly) return READING;
   // An import is undone as a whole if it exceeds the quota.
   const isFull = others === undefined && quotaBytes > 0 && bytes > quotaBytes;
+  if (isFull && bytes > 2 * quotaBytes + OVERGROWTH_BYTES)
+    return [...READING, ...SHRINKING.filter((privilege) => !REDEFINING.includes(privilege))];
   return [...READING, ...SHRINKING, ...(isFull ? [] : GROWING)];
 }

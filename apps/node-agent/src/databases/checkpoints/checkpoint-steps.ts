@@ -11,6 +11,7 @@ import {
 } from '../server/checkpoint-records.js';
 import type { Sql } from '../server/sql.js';
 import { redirectForeignKeys } from './foreign-keys.js';
+import { prepareReceipts, writeReceipt } from './receipts.js';
 import {
   createMissingPrograms,
   type DatabaseDefaults,
@@ -30,6 +31,8 @@ export interface CheckpointTerms {
   readonly startsWithCopy: boolean;
   /** Whether a table that is too damaged to be moved may be lost. */
   readonly discardsDamaged: boolean;
+  /** The name under which the server records that the new contents were accepted. */
+  readonly receiptId?: string | undefined;
 }
 
 export interface RunOutcome {
@@ -104,10 +107,14 @@ async function redirectToNewTables(sql: Sql, records: readonly CheckpointRecord[
   for (const { name, keptIn } of records) await redirectForeignKeys(sql, keptIn, name, obsolete);
 }
 
-/** One statement accepts the new contents of all databases, so that a crash never leaves only some of them. */
-export async function acceptNewContents(sql: Sql, runId: string): Promise<void> {
+/** One transaction accepts the new contents of all databases, so that a crash never leaves only some of them. */
+export async function acceptNewContents(sql: Sql, runId: string, receiptId?: string): Promise<void> {
   await redirectToNewTables(sql, await readRun(sql, runId));
+  if (receiptId !== undefined) await prepareReceipts(sql);
+  await sql('START TRANSACTION');
+  if (receiptId !== undefined) await writeReceipt(sql, receiptId);
   await setPhase(sql, runId, 'done');
+  await sql('COMMIT');
 }
 
 /**

@@ -88,7 +88,7 @@ export class Checkpoints {
       });
       signal.throwIfAborted();
       signal.removeEventListener('abort', interrupt);
-      await acceptNewContents(sql, runId);
+      await acceptNewContents(sql, runId, terms.receiptId);
     }).then(
       () => null,
       (error: unknown) => ({ error: signal.aborted ? (signal.reason as unknown) : error }),

@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { renderKeptDefaults } from '../server/columns.js';
 import { quoteName, type Sql, type SqlRow } from '../server/sql.js';
 
 export interface ForeignKey {
@@ -66,9 +67,10 @@ export async function redirectForeignKeys(
   for (const database of databases.filter((name) => !ignored.includes(name))) {
     for (const key of await readForeignKeys(sql, database)) {
       if (key.parentDatabase !== from) continue;
+      const defaults = await renderKeptDefaults(sql, database, key.table);
       const replace = (oldName: string, name: string): ReturnType<Sql> =>
         sql(`ALTER TABLE ${quoteName(database)}.${quoteName(key.table)} DROP FOREIGN KEY ${quoteName(oldName)},
-          ${renderAddition({ ...key, name, parentDatabase: to })}`);
+          ${[renderAddition({ ...key, name, parentDatabase: to }), ...defaults].join()}`);
       // One statement cannot drop and add the same name, and a crash between two must not leave the table without its key.
       const interimName = `fk_${randomBytes(8).toString('hex')}`;
       await replace(key.name, interimName);

@@ -25,6 +25,8 @@ export interface Sessions {
 
 /** The session's settings, under which rows are copied unchanged. */
 export const PLAIN_SESSION = `SET NAMES utf8mb4, sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES', time_zone = '+00:00'`;
+/** The server drops or disables an event that is created after its last run was due, so the session's clock is set back. */
+export const [BEFORE_ALL_EVENTS, AT_PRESENT] = ['SET timestamp = 1', 'SET timestamp = DEFAULT'];
 /** The server's errors for a definition that it cannot parse, or that uses something missing or out of reach. */
 const INVALID_DEFINITION = new Set([1049, 1054, 1064, 1142, 1143, 1146, 1305, 1347, 1356, 1370, 1630]);
 /** Triggers are in the order in which they fire, which is the order in which they must be created. */
@@ -147,12 +149,14 @@ export async function recreateProgram(sessions: Sessions, database: string, prog
   if (hasOtherCollation) await sql('ALTER DATABASE COLLATE ?', [databaseCollation]);
   await sql('SET sql_mode = ?, time_zone = ?, collation_connection = ?', [sqlMode, timeZone, connectionCollation]);
   try {
+    if (program.kind === 'EVENT') await sql(BEFORE_ALL_EVENTS);
     await sql(statement);
     return true;
   } catch (error) {
     if (program.kind === 'VIEW' ? isFaultOfView(errnoOf(error)) : INVALID_DEFINITION.has(errnoOf(error))) return false;
     throw error;
   } finally {
+    if (program.kind === 'EVENT') await sql(AT_PRESENT);
     await sql(PLAIN_SESSION);
     if (hasOtherCollation) await sql('ALTER DATABASE COLLATE ?', [collation]);
   }

@@ -1,4 +1,5 @@
-import { readRowEnds } from '../server/row-ends.js';
+import { hasChoices, readColumns, renderKeptDefaults } from '../server/columns.js';
+import { findPeriod, OWN_ROW_END, selectHistory, selectIsCurrent } from '../server/row-ends.js';
 import { quoteName, type Sql } from '../server/sql.js';
 import { readForeignKeys, renderAddition } from './foreign-keys.js';
 
@@ -9,8 +10,8 @@ interface Table {
   readonly nextId: string | null;
 }
 
-/** On an external server, tables of these engines show rows that are stored elsewhere. */
-const ENGINES_WITHOUT_ROWS = /^(MRG_MyISAM|FEDERATED|CONNECT|SPIDER)$/i;
+/** On an external server, tables of some engines show rows that are stored elsewhere. */
+export const hasOwnRows = (engine: string): boolean => !/^(MRG_MyISAM|FEDERATED|CONNECT|SPIDER)$/i.test(engine);
 
 const pathOf = (database: string, table: string): string => `${quoteName(database)}.${quoteName(table)}`;
 
@@ -46,41 +47,49 @@ export async function moveTables(sql: Sql, from: string, to: string, { skipsFail
   }
 }
 
-/** Copies all tables inside the server. A dump would round FLOAT values. */
+/** Copies all tables inside the server. */
 export async function copyTables(sql: Sql, from: string, to: string): Promise<void> {
-  for (const table of await listTables(sql, from)) {
+  const tables = await listTables(sql, from);
+  for (const table of tables) {
     await sql(`CREATE TABLE ${pathOf(to, table.name)} LIKE ${pathOf(from, table.name)}`);
-    if (!ENGINES_WITHOUT_ROWS.test(table.engine)) await copyRows(sql, table, from, to);
+    if (hasOwnRows(table.engine)) await copyRows(sql, table, from, to);
     if (table.nextId !== null) await sql(`ALTER TABLE ${pathOf(to, table.name)} AUTO_INCREMENT = ${table.nextId}`);
   }
   for (const key of await readForeignKeys(sql, from)) {
     const parentDatabase = key.parentDatabase === from ? to : key.parentDatabase;
     await sql(`ALTER TABLE ${pathOf(to, key.table)} ${renderAddition({ ...key, parentDatabase })}`);
   }
+  for (const { name } of tables) {
+    const defaults = (await renderKeptDefaults(sql, from, name)).join();
+    if (defaults !== '')
+      await sql(`SET STATEMENT system_versioning_alter_history = KEEP FOR ALTER TABLE ${pathOf(to, name)} ${defaults}`);
+  }
 }
 
 async function copyRows(sql: Sql, { name, type }: Table, from: string, to: string): Promise<void> {
-  const columns = await sql(
-    `SELECT column_name AS name, generation_expression AS formula FROM information_schema.columns
-     WHERE table_schema = ? AND table_name = ? ORDER BY ordinal_position`,
-    [from, name],
+  const [source, target] = [pathOf(from, name), pathOf(to, name)];
+  const columns = await readColumns(sql, from, name);
+  const ordinary = columns.filter(({ formula }) => formula === '');
+  // A query needs a column, and the server ignores the value of a generated one.
+  const stored = ordinary.length > 0 ? ordinary : columns.slice(0, 1);
+  const names = stored.map((column) => quoteName(column.name));
+  // The server would copy a choice by its text, and most collations take all emoji for equal.
+  const values = stored.map(
+    (column) => `${quoteName(column.name)} ${hasChoices(column) ? '| 0' : ''} AS ${quoteName(column.name)}`,
   );
-  const isPeriod = (formula: string | null | undefined): boolean => formula === 'ROW START' || formula === 'ROW END';
-  const names = columns.filter(({ formula }) => !formula || isPeriod(formula)).map((column) => column['name'] ?? '');
-  const hasHistory = type === 'SYSTEM VERSIONED';
-  if (hasHistory && !columns.some(({ formula }) => isPeriod(formula))) names.push('row_start', 'row_end');
-  const list = names.map(quoteName).join();
-  const copy = (values: string): string =>
-    `INSERT INTO ${pathOf(to, name)} (${list}) SELECT ${values} FROM ${pathOf(from, name)}`;
-  if (!hasHistory) {
-    await sql(copy(list));
+  const period = type === 'SYSTEM VERSIONED' ? findPeriod(columns) : null;
+  if (period?.isByTransaction === false) {
+    // A table from before an upgrade of the server still has the row ends of the earlier version.
+    const end = `if(${selectIsCurrent(period.end)}, ${OWN_ROW_END}, ${period.end})`;
+    await sql(`SET STATEMENT system_versioning_insert_history = 1 FOR
+      INSERT INTO ${target} (${[...names, period.start, period.end].join()})
+      SELECT ${[...values, period.start, end].join()} FROM ${source} FOR SYSTEM_TIME ALL`);
     return;
   }
-  // A table from before an upgrade of the server still has the row ends of the earlier version.
-  const { own, foreign } = await readRowEnds(sql);
-  const end = quoteName(columns.find(({ formula }) => formula === 'ROW END')?.['name'] ?? 'row_end');
-  const values = names
-    .map(quoteName)
-    .map((column) => (column === end ? `replace(${end}, '${foreign}', '${own}')` : column));
-  await sql(`SET STATEMENT system_versioning_insert_history = 1 FOR ${copy(values.join())} FOR SYSTEM_TIME ALL`);
+  if (period !== null) {
+    await sql(`BEGIN NOT ATOMIC FOR former IN (SELECT ${values.join()} FROM ${source} ${selectHistory(period)}) DO
+      INSERT INTO ${target} (${names.join()}) VALUES (${names.map((column) => `former.${column}`).join()});
+      DELETE FROM ${target}; END FOR; END`);
+  }
+  await sql(`INSERT INTO ${target} (${names.join()}) SELECT ${values.join()} FROM ${source}`);
 }

@@ -7,6 +7,8 @@ import { isMissing } from '../../shared/state-directory.js';
 
 /** InnoDB extends its files by up to this much, so a statement can fail although some space is left. */
 const FULL_BELOW_BYTES = 64 * 2 ** 20;
+/** A fast disk takes about this much between two checks of the connections. */
+const SHORT_BELOW_BYTES = 4 * 2 ** 30;
 
 const dataState = z.object({
   /** What the data was last used for. `replacing` means that it must not be used at all. */
@@ -52,6 +54,17 @@ export class DataDirectory {
 
   async isDiskFull(): Promise<boolean> {
     return ((await this.readFreeBytes()) ?? Infinity) < FULL_BELOW_BYTES;
+  }
+
+  /** Whether less than a tenth of the disk is free, and so little that one statement could soon fill it. */
+  async isDiskShort(): Promise<boolean> {
+    const { bavail, blocks, bsize } = await statfs(this.path);
+    return bavail * bsize < Math.min(SHORT_BELOW_BYTES, (blocks * bsize) / 10);
+  }
+
+  async readDiskMegabytes(): Promise<number> {
+    const { blocks, bsize } = await statfs(this.path);
+    return Math.floor((blocks * bsize) / 2 ** 20);
   }
 
   async prepare(): Promise<void> {

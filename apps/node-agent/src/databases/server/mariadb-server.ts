@@ -8,9 +8,10 @@ import { COSTLY_RESTART, judgeSocketError, type ProbeResult } from '../../daemon
 import type { Clock } from '../../shared/clock.js';
 import { Mutex } from '../../shared/mutex.js';
 import { fitBufferPool } from './buffer-pool.js';
+import { countMaxConnections } from './connection-budget.js';
 import { DataDirectory } from './data-directory.js';
 import { PortFilter } from './port-filter.js';
-import { renderServerConfig } from './server-config.js';
+import { PREPARED_MAX, renderServerConfig } from './server-config.js';
 import { rootAccess, withSql, type Sql, type SqlAccess } from './sql.js';
 import { upgradeSystemTables } from './system-tables.js';
 import { TimeZones } from './time-zones.js';
@@ -41,6 +42,8 @@ const KILL_MS = 10_000;
 const LOG_TAIL_BYTES = 8192;
 /** The binary log is cut to this many files. A standby that needs older ones fetches a new copy. */
 const KEPT_BINARY_LOGS = 8;
+/** A file is as large as its largest transaction, so fewer are kept if they exceed this together. */
+const KEPT_LOG_BYTES = 2 * 2 ** 30;
 
 /**
  * A standby's crash recovery removes the transactions that were still waiting for confirmation. A writer's must not,
@@ -61,6 +64,7 @@ export class MariadbServer {
   private readonly mutex = new Mutex();
   private readonly watch: HangWatch;
   private readonly marker: string;
+  private sharedLimits = '';
   /** Undefined until the processes have been searched for a server that an earlier agent started. */
   private process: BackgroundProcess | null | undefined;
 
@@ -112,6 +116,7 @@ export class MariadbServer {
       const config = renderServerConfig({
         ...settings,
         directory: directory.path,
+        diskMegabytes: await directory.readDiskMegabytes(),
         listenAddress: context.listenAddress,
       });
       await writeWhole(directory.pathOf('my.cnf'), config, { mode: 0o644 });
@@ -170,9 +175,20 @@ export class MariadbServer {
 
   trimBinaryLog(): Promise<void> {
     return this.query(async (sql) => {
-      const oldestKept = (await sql('SHOW BINARY LOGS')).at(-KEPT_BINARY_LOGS)?.['Log_name'];
+      const newest = (await sql('SHOW BINARY LOGS')).slice(-KEPT_BINARY_LOGS).reverse();
+      let bytes = 0;
+      // The last full file stays in any case, because a standby that reconnects most likely needs it.
+      const kept = newest.filter((file, index) => (bytes += Number(file['File_size'])) <= KEPT_LOG_BYTES || index < 2);
+      const oldestKept = kept.at(-1)?.['Log_name'];
       if (typeof oldestKept === 'string') await sql('PURGE BINARY LOGS TO ?', [oldestKept]);
     });
+  }
+
+  /** Follows the list of clients without a restart. Also gives a server that an earlier release started its limits. */
+  async setSharedLimits(clientAddresses: readonly string[]): Promise<void> {
+    const limits = `GLOBAL max_connections = ${countMaxConnections(clientAddresses)}, GLOBAL max_prepared_stmt_count = ${PREPARED_MAX}`;
+    if (limits !== this.sharedLimits) await this.query((sql) => sql(`SET ${limits}`));
+    this.sharedLimits = limits;
   }
 
   resizeBufferPool(wantedMegabytes: number): Promise<void> {

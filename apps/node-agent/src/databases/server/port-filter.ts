@@ -1,5 +1,5 @@
 import { isIPv6 } from 'node:net';
-import type { CommandRunner } from '#libs/host';
+import { closeIncomingConnections, type CommandRunner } from '#libs/host';
 
 /** A standby fetches a copy of the data from the port after the service's own. */
 export const copyPortOf = (port: number): number => port + 1;
@@ -7,6 +7,7 @@ export const copyPortOf = (port: number): number => port + 1;
 /** Lets only the cluster's nodes connect to a database service, because a node's addresses are often public. */
 export class PortFilter {
   private readonly table: string;
+  private appliedClients = '';
 
   constructor(
     private readonly commands: CommandRunner,
@@ -29,6 +30,10 @@ export class PortFilter {
         ${ports} tcp flags & (syn | ack) == syn reject with tcp reset
       }
     }`);
+    // The rules refuse only new connections, and a removed node must not keep those that it has.
+    if (clientAddresses.join() === this.appliedClients) return;
+    await closeIncomingConnections(this.commands, { ports: [port], addresses: [], sparedPeers: clientAddresses });
+    this.appliedClients = clientAddresses.join();
   }
 
   remove(): Promise<void> {

@@ -1,16 +1,25 @@
 import { fitBufferPool, readNodeMegabytes } from './buffer-pool.js';
+import { countMaxConnections, LOGIN_SECONDS } from './connection-budget.js';
+
+/** All sites share this count, so it is the highest possible, and only their memory limits them. */
+export const PREPARED_MAX = 2 ** 32 - 1;
 
 export interface ServerSettings {
   /** The service's own directory. */
   readonly directory: string;
   readonly port: number;
   readonly memoryMegabytes: number;
+  readonly clientAddresses?: readonly string[];
+  /** The size of the disk with the data. If absent, temporary tables have no limit. */
+  readonly diskMegabytes?: number;
   /** If absent, the server listens on all addresses, so that it can receive the address of a writer role later. */
   readonly listenAddress?: string | undefined;
 }
 
 /** Renders the whole configuration of a MariaDB server. It is the same for a single server and for a pair. */
-export function renderServerConfig({ directory, port, memoryMegabytes, listenAddress }: ServerSettings): string {
+export function renderServerConfig(settings: ServerSettings): string {
+  const { directory, port, memoryMegabytes, clientAddresses = [], diskMegabytes, listenAddress } = settings;
+  const temporaryMax = diskMegabytes === undefined ? '' : `:max:${Math.max(64, Math.floor(diskMegabytes / 10))}M`;
   return `# Written by directorate-agent at each start; what is changed here is overwritten.
 [mysqld]
 user = mysql
@@ -28,9 +37,9 @@ collation_server = utf8mb4_general_ci
 loose_character_set_collations = ""
 loose_innodb_snapshot_isolation = 0
 max_allowed_packet = 256M
-max_connections = 1000
-# A connection counts against max_connections before its login, when no limit of a user applies to it yet.
-connect_timeout = 5
+max_connections = ${countMaxConnections(clientAddresses)}
+connect_timeout = ${LOGIN_SECONDS}
+max_prepared_stmt_count = ${PREPARED_MAX}
 open_files_limit = 65536
 innodb_buffer_pool_size = ${fitBufferPool(memoryMegabytes)}M
 # Versions that know this setting cannot grow the buffer pool beyond it without a restart.
@@ -43,6 +52,8 @@ local_infile = 0
 secure_file_priv = ${directory}/run
 automatic_sp_privileges = 0
 max_connect_errors = 4294967295
+# This file holds the sites' temporary tables. It counts against no quota, and shrinks only at a restart.
+innodb_temp_data_file_path = ibtmp1:12M:autoextend${temporaryMax}
 
 # Only InnoDB survives a power cut. Without NO_ENGINE_SUBSTITUTION, tables of other engines are converted.
 enforce_storage_engine = InnoDB

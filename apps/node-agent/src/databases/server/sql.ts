@@ -1,4 +1,7 @@
+import type { Connection, TypeCast } from 'mysql2';
 import type { RowDataPacket } from 'mysql2/promise';
+import { decodeExactly, encodeExactly, hasOtherBytes } from './exact-text.js';
+import { type RawRowReader, readRawRows } from './raw-rows.js';
 
 /** How the agent logs in: as root on its own server's socket, as a site's user, or to an external server. */
 export type SqlAccess =
@@ -26,10 +29,19 @@ export async function assertWriter(sql: Sql): Promise<void> {
 const CONNECT_MS = 8000;
 const STATEMENT_MS = 10_000;
 
+const typeCast: TypeCast = (field) => {
+  const bytes = field.buffer();
+  return bytes === null ? null : decodeExactly(bytes);
+};
+
+/** The driver can send only UTF-8. */
+const keepBytes = (statement: string): string =>
+  hasOtherBytes(statement) ? `EXECUTE IMMEDIATE x'${encodeExactly(statement).toString('hex')}'` : statement;
+
 /** Runs `work` on a connection of its own. Each statement fails after `timeoutMs`, but the server may still finish it. */
 export async function withSql<T>(
   access: SqlAccess,
-  work: (sql: Sql) => Promise<T>,
+  work: (sql: Sql, readRows: RawRowReader) => Promise<T>,
   timeoutMs = STATEMENT_MS,
   connectMs = CONNECT_MS,
 ): Promise<T> {
@@ -38,16 +50,18 @@ export async function withSql<T>(
   const connection = await createConnection({
     ...access,
     connectTimeout: connectMs,
-    typeCast: (field) => field.string('utf8'),
     flags: ['-LOCAL_FILES'],
   });
   // An error between two statements is reported by the next one.
   connection.on('error', () => undefined);
   try {
-    const result = await work(async (sql, values = []) => {
-      const [rows] = await connection.query<RowDataPacket[]>({ sql, timeout: timeoutMs }, [...values]);
+    const sql: Sql = async (statement, values = []) => {
+      const query = { sql: keepBytes(statement), timeout: timeoutMs, typeCast };
+      const [rows] = await connection.query<RowDataPacket[]>(query, [...values]);
       return Array.isArray(rows) ? rows : [];
-    });
+    };
+    const core = (connection as unknown as { readonly connection: Connection }).connection;
+    const result = await work(sql, (query) => readRawRows(core, query));
     // Without a goodbye, the server logs the connection as aborted.
     await connection.end().catch(() => undefined);
     return result;

@@ -31,18 +31,33 @@ export function readContents(root: SqlAccess, database: string): Promise<Content
   return withSql(root, read, 600_000);
 }
 
+/** Lists expressions that show all of a value, also what its text hides. */
+function reveal(value: string, type: string): string[] {
+  if (/^(float|double)/.test(type)) return [`${value} + 0e0`, `atan2(${value}, -1)`];
+  if (type.startsWith('year')) return [`year(${value})`];
+  return /^(enum|set)/.test(type) ? [value, `${value} | 0`] : [value];
+}
+
 async function readTable(sql: Sql, table: string, type: string): Promise<SqlRow> {
-  const values = (await sql(`SHOW COLUMNS FROM ${table}`)).map((column) => {
-    const name = quoteName(column['Field'] ?? '');
-    return /^(float|enum|set)/.test(column['Type'] ?? '') ? `concat(${name}, ' ', ${name} + 0e0)` : name;
-  });
+  const columns = await sql(`SHOW COLUMNS FROM ${table}`);
+  const select = (some: SqlRow[], wrap: (name: string) => string): string[] =>
+    some.flatMap((column) => reveal(wrap(quoteName(column['Field'] ?? '')), column['Type'] ?? ''));
+  const digest = (values: string[]): string =>
+    values.map((value) => `ifnull(md5(CAST(${value} AS binary)), '-')`).join();
+  const values = select(columns, (name) => name);
   const definition = (await sql(`SHOW CREATE TABLE ${table}`))[0]?.['Create Table'] ?? null;
   const hasHistory = type === 'SYSTEM VERSIONED';
   if (hasHistory && definition?.includes('ROW START') !== true) values.push('row_start', 'row_end');
-  const row = values.map((value) => `ifnull(crc32(CAST(${value} AS binary)), 'null')`).join();
-  const [rows] = await sql(`SELECT count(*) AS count, sum(crc32(concat_ws(' ', ${row}))) AS checksum
+  const [rows] = await sql(`SELECT count(*) AS count, sum(crc32(concat_ws(' ', ${digest(values)}))) AS checksum
     FROM ${table} ${hasHistory ? 'FOR SYSTEM_TIME ALL' : ''}`);
-  return { definition, ...rows };
+  if (type === 'VIEW') return { definition, ...rows };
+  const constants = columns.filter((column) => column['Default'] !== null && !/\w\(/.test(column['Default'] ?? ''));
+  const defaults = digest(['0', ...select(constants, (name) => `DEFAULT(${name})`)]);
+  const [first] = await sql(`SELECT concat_ws(' ', ${defaults}) AS defaults FROM ${table} LIMIT 1`);
+  // This reads the bytes as they are stored. It is not repeatable for generated columns, which a long key has too.
+  const isPlain = type !== 'SEQUENCE' && !/GENERATED|USING HASH/.test(definition ?? '');
+  const [stored] = isPlain ? await sql(`CHECKSUM TABLE ${table} EXTENDED`) : [];
+  return { definition, ...rows, ...first, stored: stored?.['Checksum'] ?? null };
 }
 
 /** Changes or removes properties that are meant to differ between two servers. */

@@ -7,9 +7,11 @@ import { DomainError, messageOf } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
 import type { ImportDirectory } from '../../shared/import-directory.js';
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
+import { until } from '../../shared/until.js';
 import type { CheckpointTerms } from '../checkpoints/checkpoint-steps.js';
+import { settleReceipt } from '../checkpoints/receipts.js';
 import type { HostedService } from '../hosted-service.js';
-import type { SqlAccess } from '../server/sql.js';
+import { assertWriter, type SqlAccess, withSql } from '../server/sql.js';
 import { assertClientInstalled, dumpAsAdmin, isDatabaseEmpty, nameDump } from './dump-database.js';
 import { summarizeNotes } from './dumping/dump-notes.js';
 import { guardImport } from './guard-import.js';
@@ -22,7 +24,7 @@ import { writeDumpFile } from './temporary-dumps.js';
 export interface DumpResult {
   readonly file: string;
   readonly bytes: number;
-  /** What the dump lacks or changes. */
+  /** What the dump lacks. */
   readonly notes: readonly string[];
 }
 
@@ -45,6 +47,10 @@ interface ReplacementOptions {
   readonly discardsDamaged?: boolean | undefined;
   /** Only the newest few dumps of the previous contents are kept for restores by the site's owner. */
   readonly isByOwner?: boolean | undefined;
+  /** Set if a backup has the previous contents, so that they need not be dumped. */
+  readonly isSaved?: boolean;
+  /** The id by which `settle` finds the result. */
+  readonly receiptId?: string;
 }
 
 const DUMP_MS = 4 * HOUR_MS;
@@ -52,6 +58,8 @@ const DUMP_MS = 4 * HOUR_MS;
 const COMPRESSION = { level: 1, chunkSize: 2 ** 16 };
 const CREATION_MS = 120_000;
 const POLL_MS = 500;
+/** After a power cut, the server first recovers its tables. */
+const START_SECONDS = 600;
 
 /** Writes dumps of databases into the node's import directory, and loads dumps from there. */
 export class DatabaseTransfers {
@@ -66,10 +74,42 @@ export class DatabaseTransfers {
     return this.writeDump(service.access(), database, nameDump(database.name, this.clock.now()));
   }
 
-  async import(order: CommandPayload<'database.import'>): Promise<ImportResult> {
+  async import(order: CommandPayload<'database.import'>, receiptId?: string): Promise<ImportResult> {
     const paths = new Map([[order.database, await this.files.pathOf(order.file)]]);
-    const results = await this.load(order.serviceId, paths, { startsWithCopy: true, discardsDamaged: false });
+    const results = await this.load(order.serviceId, paths, {
+      startsWithCopy: true,
+      discardsDamaged: false,
+      receiptId,
+    });
     return results.get(order.database) ?? { previousDump: null, notes: [] };
+  }
+
+  /** Says what has become of an import during which the agent was stopped. It is not run again, as the site has gone on. */
+  async reportInterrupted(
+    { serviceId, database }: CommandPayload<'database.dump'>,
+    receiptId: string,
+  ): Promise<ImportResult> {
+    const isServing = (): Promise<boolean> =>
+      Promise.resolve(this.findService(serviceId)?.report().state === 'serving');
+    await until(isServing, START_SECONDS, this.clock);
+    if (await this.settle(serviceId, receiptId))
+      return { previousDump: null, notes: ['The node was restarted just after the import had succeeded.'] };
+    const message = `The node was restarted during the import, so nothing was imported. ${database} has its previous contents.`;
+    throw new DomainError('command-failed', message);
+  }
+
+  /** Returns whether an import or a restore has taken effect. If it has not, it never will. */
+  async settle(serviceId: string, receiptId: string): Promise<boolean> {
+    const service = this.findService(serviceId);
+    if (service?.report().state !== 'serving')
+      throw new DomainError(
+        'conflict',
+        'This node does not serve the databases at the moment, so it cannot check them.',
+      );
+    return withSql(service.access(), async (sql) => {
+      await assertWriter(sql);
+      return settleReceipt(sql, receiptId);
+    });
   }
 
   /**
@@ -79,14 +119,21 @@ export class DatabaseTransfers {
   replace(
     serviceId: string,
     paths: ReadonlyMap<string, string>,
-    { discardsDamaged = false, isByOwner = false }: ReplacementOptions = {},
+    { discardsDamaged = false, receiptId, ...saving }: ReplacementOptions = {},
   ): Promise<Map<string, ImportResult>> {
-    return this.load(serviceId, paths, { startsWithCopy: false, discardsDamaged }, isByOwner);
+    return this.load(serviceId, paths, { startsWithCopy: false, discardsDamaged, receiptId }, saving);
   }
 
   async guard(order: CommandPayload<'database.guard-import'>): Promise<null> {
     await guardImport(order, await this.find(order), this.clock);
     return null;
+  }
+
+  /** Whether the database with this id exists in the server. */
+  isReady(serviceId: string, databaseId: string): boolean {
+    const service = this.findService(serviceId);
+    const name = service?.wanted?.databases.find(({ id }) => id === databaseId)?.name;
+    return service?.report().sizes.some((size) => size.name === name) === true;
   }
 
   /** A command can arrive together with the document that adds its database, and overtake it. */
@@ -101,7 +148,7 @@ export class DatabaseTransfers {
     serviceId: string,
     paths: ReadonlyMap<string, string>,
     terms: CheckpointTerms,
-    isByOwner = false,
+    { isByOwner = false, isSaved = false }: Pick<ReplacementOptions, 'isByOwner' | 'isSaved'> = {},
   ): Promise<Map<string, ImportResult>> {
     const dumps: CheckedDump[] = [];
     const results = new Map<string, ImportResult>();
@@ -113,7 +160,8 @@ export class DatabaseTransfers {
     }
     if (service === undefined) return results;
     for (const { database, notes } of dumps) {
-      const previous = await this.saveContents(service.access(), database, isByOwner).catch((error: unknown) => {
+      const saving = isSaved ? Promise.resolve(null) : this.saveContents(service.access(), database, isByOwner);
+      const previous = await saving.catch((error: unknown) => {
         if (!terms.discardsDamaged || error instanceof TableLockedError) explainUnsaved(error);
         notes.unshift(`Its previous contents could not be dumped, and were discarded: ${messageOf(error)}`);
         return null;

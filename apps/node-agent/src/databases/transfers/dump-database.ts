@@ -1,31 +1,25 @@
+import { once } from 'node:events';
 import { PassThrough, type Readable, type Writable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import { DomainError } from '#libs/errors';
-import { missingPackagesOf, pipeProgram, wrapCommand } from '#libs/host';
+import { missingPackagesOf } from '#libs/host';
 import { withTemporaryAccount } from '../accounts/temporary-accounts.js';
 import { PLAIN_SESSION, readDefaults } from '../checkpoints/stored-programs.js';
+import { encodeExactly } from '../server/exact-text.js';
+import type { RawRowReader } from '../server/raw-rows.js';
 import { withSql, type Sql, type SqlAccess } from '../server/sql.js';
 import { type DumpNote, summarizeNotes } from './dumping/dump-notes.js';
-import { dumpPrograms, ROUTINES, TRIGGERS_AND_EVENTS } from './dumping/dump-programs.js';
-import { correctSettings, dropLastLine, renderEnd, renderStart } from './dumping/dump-text.js';
-import { inspectDatabase } from './dumping/inspect-database.js';
+import { dumpPrograms, dumpViews, type ProgramSource, ROUTINES, TRIGGERS_AND_EVENTS } from './dumping/dump-programs.js';
+import { dumpTables } from './dumping/dump-tables.js';
+import { renderEnd, renderStart } from './dumping/dump-text.js';
 import { limitLockWaits } from './lock-waits.js';
 import { BUFFER_BYTES } from './temporary-dumps.js';
 
 /** Since 11.4, the clients verify certificates by default, and print a warning when they cannot. */
 export const CLIENT_OPTIONS = ['--no-defaults', '--skip-ssl-verify-server-cert', '--default-character-set=utf8mb4'];
-const DUMP_OPTIONS = [
-  // A row can be twice as long in the dump, and no server accepts a statement of more than 1 GiB.
-  '--max-allowed-packet=500M',
-  // With LOCK TABLES in a dump, a table whose default uses a sequence cannot be filled.
-  '--skip-add-locks',
-  '--single-transaction',
-  '--skip-triggers',
-  '--no-tablespaces',
-  '--hex-blob',
-  '--skip-dump-date',
-];
 const LOCK_WAIT_SECONDS = 60;
+/** The reader of a dump can stall, and an external server can have limits of its own. */
+const PATIENT_SESSION =
+  'SET net_write_timeout = 86400, wait_timeout = 86400, max_statement_time = 0, sql_big_selects = 1';
 
 export interface Dump {
   readonly access: SqlAccess;
@@ -49,7 +43,7 @@ export async function assertClientInstalled(): Promise<void> {
     throw new DomainError('conflict', 'A package is missing. Install it with: apt install mariadb-client');
 }
 
-/** Opening each table of a large database takes a while, and so does reading a column. */
+/** Opening each table of a large database takes a while. */
 const INSPECT_MS = 1_800_000;
 
 /** Opens no view, so it is safe for root. */
@@ -76,7 +70,7 @@ export function dumpAsAdmin({ output, lockWaitSeconds = LOCK_WAIT_SECONDS, ...du
 
 /**
  * Streams a consistent dump of one database. The site can go on writing meanwhile. Returns notes that name what the
- * dump lacks or changes.
+ * dump lacks.
  */
 export function dumpDatabase({ output, ...dump }: Dump): Promise<DumpNote[]> {
   return streamTo(output, (target) => writeDump(dump, dump.access, target));
@@ -99,63 +93,69 @@ async function streamTo<T>(output: Dump['output'], write: (target: Writable) => 
 }
 
 async function writeDump(dump: Omit<Dump, 'output'>, programAccess: SqlAccess, target: Writable): Promise<DumpNote[]> {
-  const { access, name } = dump;
-  const { options, corrections, notes } = await withSql(access, (sql) => inspect(sql, dump, programAccess), INSPECT_MS);
-  const defaults = await withSql(access, (sql) => readDefaults(sql, name));
-  const append = (parts: AsyncIterable<string | Buffer>): Promise<void> => pipeline(parts, target, { end: false });
-  const appendPrograms = async (sql: Sql, kinds: readonly string[]): Promise<void> => {
-    await sql(PLAIN_SESSION);
-    await sql('USE ??', [name]);
-    await append(dumpPrograms({ sql, database: name, defaults, onNote: (note) => notes.push(note) }, kinds));
+  const { name: database, signal } = dump;
+  const notes: DumpNote[] = [];
+  const append = async (parts: AsyncIterable<string | Buffer> | Iterable<string>): Promise<void> => {
+    // A pipeline would leave its listeners on the target.
+    for await (const part of parts) {
+      signal?.throwIfAborted();
+      if (target.destroyed) throw new Error('The dump is no longer being read.');
+      if (!target.write(typeof part === 'string' ? encodeExactly(part) : part)) await waitForRoom(target, signal);
+    }
   };
-  target.write(renderStart(name, defaults));
-  await withSql(programAccess, (sql) => appendPrograms(sql, ROUTINES), INSPECT_MS);
-  await dumpTables(options, {
-    ...dump,
-    output: (sql) => append(dropLastLine(correctSettings(sql, options.includes('--insert-ignore')))),
+  const openSource = async (sql: Sql): Promise<ProgramSource> => {
+    await sql(PLAIN_SESSION);
+    await sql(PATIENT_SESSION);
+    await sql('USE ??', [database]);
+    return { sql, database, defaults: await readDefaults(sql, database), onNote: (note) => notes.push(note) };
+  };
+  const appendPrograms = (kinds: readonly string[]): Promise<void> =>
+    withSql(programAccess, async (sql) => append(dumpPrograms(await openSource(sql), kinds)), INSPECT_MS);
+  await withKillableSql(dump, programAccess, async (sql, readRows) => {
+    const source = await openSource(sql);
+    await append([renderStart(database, source.defaults)]);
+    await appendPrograms(ROUTINES);
+    const views: string[] = [];
+    await append(dumpTables({ ...source, readRows, onView: (name) => views.push(name) }));
+    await append(dumpViews(source, views));
   });
-  target.write(corrections.join(''));
-  await withSql(programAccess, (sql) => appendPrograms(sql, TRIGGERS_AND_EVENTS), INSPECT_MS);
+  await appendPrograms(TRIGGERS_AND_EVENTS);
   target.end(renderEnd(summarizeNotes(notes)));
   return notes;
+}
+
+async function waitForRoom(target: Writable, signal: AbortSignal | undefined): Promise<void> {
+  const ended = new AbortController();
+  const options = { signal: AbortSignal.any([ended.signal, ...(signal ? [signal] : [])]) };
+  await Promise.race(['drain', 'close'].map((event) => once(target, event, options))).finally(() => ended.abort());
 }
 
 /**
  * Opening a view can call a function that never ends. The connection then runs as the function's definer, so it is not
  * killed together with its account.
  */
-async function inspect(
-  sql: Sql,
-  { name, signal }: Omit<Dump, 'output'>,
+function withKillableSql(
+  { access, signal }: Omit<Dump, 'output'>,
   admin: SqlAccess,
-): ReturnType<typeof inspectDatabase> {
-  const id = Number((await sql('SELECT connection_id() AS id'))[0]?.['id']);
-  const kill = (): void => void withSql(admin, (other) => other(`KILL CONNECTION ${id}`)).catch(() => undefined);
-  signal?.throwIfAborted();
-  signal?.addEventListener('abort', kill);
-  try {
-    return await inspectDatabase(sql, name);
-  } catch (error) {
-    if (error instanceof Error && 'code' in error && error.code === 'PROTOCOL_SEQUENCE_TIMEOUT') kill();
-    throw error;
-  } finally {
-    signal?.removeEventListener('abort', kill);
-  }
-}
-
-function dumpTables(options: readonly string[], { access, name, ...io }: Dump): Promise<void> {
-  const args = [
-    ...CLIENT_OPTIONS,
-    ...DUMP_OPTIONS,
-    ...options,
-    ...addressOptions(access),
-    `--user=${access.user}`,
-    name,
-  ];
-  return pipeProgram({
-    // mariadb-dump writes 4 KiB at a time, and passing on so many parts would cost as much as the dump itself.
-    ...wrapCommand({ program: 'stdbuf', args: ['--output=128K', 'mariadb-dump', ...args] }, { deathSignal: 'KILL' }),
-    environment: 'password' in access ? { MYSQL_PWD: access.password } : {},
-    ...io,
-  });
+  work: (sql: Sql, readRows: RawRowReader) => Promise<void>,
+): Promise<void> {
+  const watch: typeof work = async (sql, readRows) => {
+    const id = Number((await sql('SELECT connection_id() AS id'))[0]?.['id']);
+    const kill = (): void => void withSql(admin, (other) => other(`KILL CONNECTION ${id}`)).catch(() => undefined);
+    signal?.throwIfAborted();
+    const ended = new AbortController();
+    signal?.addEventListener('abort', kill);
+    try {
+      // A server that hangs does not answer the KILL either.
+      const aborted = signal && once(signal, 'abort', { signal: ended.signal }).then(() => signal.throwIfAborted());
+      await Promise.race([work(sql, readRows), ...(aborted ? [aborted] : [])]);
+    } catch (error) {
+      if (error instanceof Error && 'code' in error && error.code === 'PROTOCOL_SEQUENCE_TIMEOUT') kill();
+      throw signal?.aborted === true ? signal.reason : error;
+    } finally {
+      signal?.removeEventListener('abort', kill);
+      ended.abort();
+    }
+  };
+  return withSql(access, watch, INSPECT_MS);
 }

@@ -46,7 +46,7 @@ export async function guardImport(
         { database, chooseDefiner: ({ statement }) => (unchanged.has(statement) ? undefined : user) },
       ]);
     };
-    const terms = { startsWithCopy: true, discardsDamaged: false };
+    const terms = { startsWithCopy: true, discardsDamaged: false, receiptId: guardId };
     await replaceContents({ ...terms, service, databases: [database], clock, passwordHash, load }).catch(
       (error: unknown) => {
         const reason = error instanceof DefinitionsLostError ? error.cause : error;

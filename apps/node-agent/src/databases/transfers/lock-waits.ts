@@ -15,7 +15,7 @@ export class TableLockedError extends DomainError {
 
 /**
  * Fails once a connection of this account has waited for a lock for so long, or `signal` has aborted, and then aborts
- * the signal of `work`. mariadb-dump has no limit for such waits, and the server's own is a day.
+ * the signal of `work`. The server's own limit for such waits is a day.
  */
 export async function limitLockWaits<T>(
   access: SqlAccess,

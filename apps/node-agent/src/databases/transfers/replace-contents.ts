@@ -6,7 +6,7 @@ import type { Replacement } from '../checkpoints/checkpoints.js';
 import type { PlacedProgram } from '../checkpoints/stored-programs.js';
 import type { HostedService } from '../hosted-service.js';
 
-export interface ContentsReplacement extends Pick<Replacement, 'startsWithCopy' | 'discardsDamaged'> {
+export interface ContentsReplacement extends Pick<Replacement, 'startsWithCopy' | 'discardsDamaged' | 'receiptId'> {
   readonly service: HostedService;
   readonly databases: readonly HostedDatabase[];
   readonly clock: Clock;
@@ -33,9 +33,9 @@ const sizeOf = (service: HostedService, { name }: HostedDatabase): number =>
 export async function replaceContents(replacement: ContentsReplacement): Promise<PlacedProgram[]> {
   const { service, databases, clock, passwordHash, load, ...terms } = replacement;
   await service.refresh();
-  // A database that is over its quota already may stay as large as it is.
+  // A database that is over its quota already may stay as large as it is. A backup is restored whatever its size.
   const limits = databases
-    .filter(({ quotaBytes }) => quotaBytes > 0)
+    .filter(({ quotaBytes }) => quotaBytes > 0 && terms.startsWithCopy)
     .map((database) => ({ database, maxBytes: Math.max(database.quotaBytes, sizeOf(service, database)) }));
   const assertWithinLimits = async (neededBytes = 0): Promise<void> => {
     const { database } = limits.find((limit) => sizeOf(service, limit.database) > limit.maxBytes) ?? {};

@@ -1,8 +1,9 @@
-import { chown, mkdir, writeFile } from 'node:fs/promises';
+import { chown, mkdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { importUserOf } from '#libs/contracts';
+import { createLinuxHost } from '#libs/host';
 import { PASSWORD } from '../testing/database-node.js';
 import { addMegabytes, anna, archive, foreign, HARM, PATIENT, shop, TransferRig } from '../testing/transfer-rig.js';
 import { SiteDumps } from './site-dumps.js';
@@ -55,6 +56,16 @@ describe("a customer's import", { timeout: 300_000 }, () => {
   it('changes nothing if it is refused before it begins', async () => {
     await rig.expectNoChange(() => importAsCustomer(''), /is empty/);
     await rig.expectNoChange(() => importAsCustomer(HARM, 'wrong'), /cannot open the database/);
+  });
+
+  it('reads no message through a link, because an error would quote it', async () => {
+    await mkdir(inSite('mail'));
+    const folders = [{ name: 'shop', uid }];
+    await createLinuxHost().storeServer.apply({ kind: 'close-mail', target: inSite('..'), folders, reason: '' });
+    await rm(inSite('dumps/mine.sql'), { force: true });
+    await symlink('../mail/letter', inSite('dumps/mine.sql'));
+    onTestFinished(() => rm(inSite('dumps/mine.sql')));
+    await expect(importAsCustomer('Subject: private words')).rejects.toThrow('no readable file');
   });
 
   it('changes nothing if the app server dies', async () => {

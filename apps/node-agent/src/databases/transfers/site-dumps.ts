@@ -1,10 +1,10 @@
 import { pipeline, type Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { createGzip } from 'node:zlib';
-import { type CommandPayload, databaseSocketPath, type ServedSite } from '#libs/contracts';
+import { type CommandPayload, databaseSocketPath, NO_MAIL_GROUP, type ServedSite } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
-import { asSiteUser } from '../../shared/site-user.js';
+import { asSiteUser, type RunAsSite } from '../../shared/site-user.js';
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
 import { withSql } from '../server/sql.js';
 import { type ImportResult, markAsPrevious } from './database-transfers.js';
@@ -118,7 +118,7 @@ export class SiteDumps {
         const sql = rewriteDump(decode(contents), rewriter);
         return loadDump({ access: login, name, runsAs: { uid, gid: uid }, sql, signal });
       };
-      await asSiteUser(uid)('/usr/bin/cat', [`${directory}/${file}`], { output, signal }).catch((error: unknown) => {
+      await asDumpReader(uid)('/usr/bin/cat', [`${directory}/${file}`], { output, signal }).catch((error: unknown) => {
         throw guard === undefined
           ? explainStoppedImport(file, previous?.file ?? null, error, previous?.notes)
           : explainUndoneImport(file, error);
@@ -141,6 +141,9 @@ export class SiteDumps {
   }
 }
 
+/** A dump can be a link to a message in the site's mailboxes, which the error of its import would quote. */
+const asDumpReader = (uid: number): RunAsSite => asSiteUser(uid, { gid: NO_MAIL_GROUP });
+
 async function hasPrivilege({ access, name }: Pick<Transfer, 'access' | 'name'>, privilege: string): Promise<boolean> {
   const query = 'SELECT 1 FROM information_schema.schema_privileges WHERE ? LIKE table_schema AND privilege_type = ?';
   return (await withSql(access, (sql) => sql(query, [name, privilege]))).length > 0;
@@ -157,7 +160,7 @@ async function assertMayCreate({ access, name }: Transfer): Promise<void> {
 }
 
 async function readHead({ uid, directory, signal }: Transfer, file: string): Promise<string> {
-  const [run, path] = [asSiteUser(uid), `${directory}/${file}`];
+  const [run, path] = [asDumpReader(uid), `${directory}/${file}`];
   await run('/usr/bin/test', ['-f', path, '-a', '-r', path], { signal }).catch((cause: unknown) => {
     throw new DomainError('not-found', `The site has no readable file dumps/${file}. Upload it there.`, { cause });
   });

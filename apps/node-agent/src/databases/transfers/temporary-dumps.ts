@@ -27,7 +27,7 @@ export const removeLeftoverDumps = (databasesDir: string): Promise<void> =>
   rm(join(databasesDir, DIRECTORY), { recursive: true, force: true });
 
 /** Writes a dump to a file, and fails before it fills the disk. */
-export async function writeDumpFile(sql: Readable, path: string, { flush = false } = {}): Promise<void> {
+export async function writeDumpFile(sql: Readable, path: string, { flush = false, flags = 'w' } = {}): Promise<void> {
   const { bavail, bsize } = await statfs(dirname(path));
   let remainingBytes = bavail * bsize * USABLE_SHARE;
   async function* limit(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
@@ -38,5 +38,5 @@ export async function writeDumpFile(sql: Readable, path: string, { flush = false
       yield chunk;
     }
   }
-  await pipeline(sql, limit, createWriteStream(path, { mode: 0o600, flush, highWaterMark: BUFFER_BYTES }));
+  await pipeline(sql, limit, createWriteStream(path, { mode: 0o600, flush, flags, highWaterMark: BUFFER_BYTES }));
 }

@@ -5,7 +5,7 @@ import { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import type { AccountFilesResult, CommandPayload } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
-import { embedFile, pipeProgram, wrapCommand } from '#libs/host';
+import { embedFile, pipeFiltered, wrapCommand } from '#libs/host';
 import { oneLine } from '../../shared/one-line.js';
 import { asSiteUser, replacePages, statAsSite } from '../../shared/site-user.js';
 import { explainImportError, removeAbandonedImports } from '../files/import-site.js';
@@ -23,14 +23,6 @@ const FINDINGS: Readonly<Record<string, readonly [keyof AccountFilesResult, stri
   sessions: ['notes', "The former server's session.save_path was turned off in"],
   link: ['tasks', 'These links lead to files that the site does not have:'],
   private: ['notes', 'Visitors get 403 for files that not everybody may read, such as'],
-};
-/** A site's Apache runs as the owner of the files, so their mode does not protect them. */
-const FINDINGS_WITH_APACHE: typeof FINDINGS = {
-  ...FINDINGS,
-  private: [
-    'tasks',
-    'With Apache, visitors can download the files that were private by their mode. Move them out of the document root, such as',
-  ],
 };
 
 /** A site's directory on this node. */
@@ -123,13 +115,13 @@ async function transfer(
   ];
   // In a list of files, a name that starts with # or ; would be a comment.
   const input = Readable.from(includes.map((one) => `./${one}\0`));
-  await pipeProgram({ program: '/usr/bin/rsync', args, input, signal });
+  await pipeFiltered({ program: '/usr/bin/rsync', args, input, signal });
 }
 
 async function adaptHome(
   copy: string,
   { uid }: SiteHome,
-  { root, documentRoot, homes, hostSettings, usesApache }: CommandPayload<'account.copy-files'>,
+  { root, documentRoot, homes, hostSettings }: CommandPayload<'account.copy-files'>,
 ): Promise<AccountFilesResult> {
   let printed = '';
   await asSiteUser(uid)('/usr/bin/perl', ['-e', ADAPT_HOME, '--', copy, root, documentRoot, ...homes], {
@@ -137,7 +129,7 @@ async function adaptHome(
     output: async (from) => void (printed = await text(from)),
   });
   const found: AccountFilesResult = { tasks: [], notes: [] };
-  for (const [kind, [list, start]] of Object.entries(usesApache ? FINDINGS_WITH_APACHE : FINDINGS)) {
+  for (const [kind, [list, start]] of Object.entries(FINDINGS)) {
     const paths = printed
       .split('\0')
       .flatMap((line) => (line.startsWith(`${kind} `) ? line.slice(kind.length + 1) : []));

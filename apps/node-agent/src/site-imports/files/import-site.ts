@@ -6,7 +6,7 @@ import { readLines } from '../../shared/read-lines.js';
 import { asSiteUser, replacePages, type RunAsSite } from '../../shared/site-user.js';
 import type { LeftOut } from './contents.js';
 import { type ChosenPages, readSource, severalWebRoots } from './import-source.js';
-import { protectPages } from './protect-pages.js';
+import { openModes, protectPages } from './protect-pages.js';
 import { LISTING_LINE_BYTES } from './source-files.js';
 
 /** Arguments of find(1) that match the leftovers of interrupted imports: work directories unchanged for a day. */
@@ -62,8 +62,7 @@ export async function importSite(wanted: SiteImport): Promise<ImportedFiles> {
     await removeAbandonedImports(asUser, home);
     const entries = await unpack(pages, contents.dumpsIn(chosen), fresh, asUser, (done) => onEntry?.(done, files));
     if (entries === 0) throw new DomainError('invalid-input', `There is nothing in ${chosen || source}.`);
-    await asUser('/usr/bin/chmod', ['-R', 'u+rwX,go+rX', fresh]);
-    const warnings = await protectPages(site.uid, fresh, pages);
+    const warnings = [...(await openModes(asUser, fresh)), ...(await protectPages(site.uid, fresh, pages))];
     await wanted.prepare?.(fresh);
     await replacePages(asUser, home, fresh, former);
     return { entries, from: chosen, former, leftOut: contents.besides(chosen), warnings };

@@ -5,7 +5,7 @@ import { addAbortSignal, PassThrough, type Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { finished } from 'node:stream/promises';
 import { DomainError, messageOf } from '#libs/errors';
-import { pipeProgram } from '#libs/host';
+import { pipeFiltered } from '#libs/host';
 import { readLines } from '../../shared/read-lines.js';
 
 /** The first bytes of compressed files, and the option with which tar(1) reads them. */
@@ -66,7 +66,7 @@ export async function listSource(
 async function verifyZip(path: string, signal: AbortSignal | undefined): Promise<void> {
   const args = ['-x', '-O', '--passphrase=none', '-f', path];
   const output = (contents: Readable): Promise<void> => finished(contents.resume());
-  await pipeProgram({ ...BSDTAR, args, output, ...(signal && { signal }) }).catch((cause: unknown) => {
+  await pipeFiltered({ ...BSDTAR, args, output, ...(signal && { signal }) }).catch((cause: unknown) => {
     signal?.throwIfAborted();
     throw new DomainError('invalid-input', `The ZIP archive ${path} cannot be read: ${messageOf(cause)}`, { cause });
   });
@@ -76,7 +76,7 @@ async function verifyZip(path: string, signal: AbortSignal | undefined): Promise
 const openZipAsTar =
   (path: string): OpenStream =>
   (read) =>
-    pipeProgram({
+    pipeFiltered({
       ...BSDTAR,
       args: ['-c', '-P', '-f', '-', '--format=gnutar', '--exclude=__MACOSX', `@${path}`],
       output: (archive) => readAndDrain(archive, read),
@@ -108,18 +108,19 @@ async function listDirectory(
     onEntry({ path: kind === 'd' ? `${name}/` : name, bytes: Number(size ?? 0), isRegularFile: kind === 'f' });
   };
   const args = [path, '-mindepth', '1', '-printf', '%y %s %P\\n'];
-  await pipeProgram({ program: '/usr/bin/find', args, output: (from) => eachLine(from, onLine, signal) });
+  await pipeFiltered({ program: '/usr/bin/find', args, output: (from) => eachLine(from, onLine, signal) });
   return openDirectory(path);
 }
 
 export function openDirectory(path: string): SourceFiles {
   return {
-    openTar: (read) => pipeProgram({ program: '/usr/bin/tar', args: ['-c', '-f', '-', '-C', path, '.'], output: read }),
+    openTar: (read) =>
+      pipeFiltered({ program: '/usr/bin/tar', args: ['-c', '-f', '-', '-C', path, '.'], output: read }),
     tarOptions: [],
     memberPrefix: './',
     openFile: (name) => openDiskFile(`${path}/${name}`),
     openFiles: (names) => (read) =>
-      pipeProgram({ program: '/usr/bin/cat', args: names.map((name) => `${path}/${name}`), output: read }),
+      pipeFiltered({ program: '/usr/bin/cat', args: names.map((name) => `${path}/${name}`), output: read }),
   };
 }
 
@@ -149,7 +150,7 @@ export async function listArchive(
   await openTar(async (input) => {
     tarOptions = await detectCompression(title, input, signal);
     const args = ['-t', '-v', '--numeric-owner', ...tarOptions, '--quoting-style=literal', '-P', '-f', '-'];
-    await pipeProgram({ program: '/usr/bin/tar', args, input, output: (from) => eachLine(from, onLine, signal) });
+    await pipeFiltered({ program: '/usr/bin/tar', args, input, output: (from) => eachLine(from, onLine, signal) });
   });
   const openFiles =
     (names: readonly string[]): OpenStream =>
@@ -165,7 +166,7 @@ export async function listArchive(
         ...new Set(names.map((name) => memberPrefix + name)),
       ];
       const output = (member: Readable): Promise<void> => readAndDrain(member, read);
-      return openTar((input) => pipeProgram({ program: '/usr/bin/tar', args, input, output }));
+      return openTar((input) => pipeFiltered({ program: '/usr/bin/tar', args, input, output }));
     };
   return { openTar, tarOptions, memberPrefix, openFiles, openFile: (name) => openFiles([name]) };
 }

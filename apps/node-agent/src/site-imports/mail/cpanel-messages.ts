@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import type { CommandPayload } from '#libs/contracts';
-import { pipeProgram } from '#libs/host';
+import { pipeFiltered } from '#libs/host';
 import type { MailSite } from '#libs/mail';
 import type { ImportDirectory } from '../../shared/import-directory.js';
 import { readLines } from '../../shared/read-lines.js';
@@ -58,7 +58,7 @@ export async function importCpanelMessages(
     if ((await stat(path)).isDirectory()) {
       await pipeline(listWanted(entries, isNeeded), createWriteStream(names));
       const args = ['-c', '-f', '-', '--hard-dereference', '-C', path, '--null', '--no-unquote', '-T', names];
-      await pipeProgram({ program: '/usr/bin/tar', args, output: (from) => extract(from, []) });
+      await pipeFiltered({ program: '/usr/bin/tar', args, output: (from) => extract(from, []) });
     } else {
       await pipeline(listUnwanted(entries, isNeeded, files.memberPrefix), createWriteStream(names));
       await chown(names, site.uid, site.uid);

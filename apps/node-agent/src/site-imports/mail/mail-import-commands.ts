@@ -32,6 +32,7 @@ export function mailImportCommands(part: MailImportPart, imports: ImportDirector
 
   async function withStaging<T>(
     siteId: string,
+    generations: Readonly<Record<string, number>>,
     work: (site: MailSite, staging: MaildirStaging, assertWritable: () => void) => Promise<T>,
   ): Promise<T> {
     await until(async () => (await findWritableSite(siteId)) !== null, DOCUMENT_SECONDS, clock);
@@ -44,7 +45,7 @@ export function mailImportCommands(part: MailImportPart, imports: ImportDirector
       if (now?.directory !== site.directory || now.isOnHold)
         throw new DomainError('conflict', 'The site was moved, or lost its store, while its mail was being copied.');
     };
-    const staging = new MaildirStaging(site);
+    const staging = new MaildirStaging(site, generations);
     busySiteIds.add(siteId);
     try {
       await staging.clear();
@@ -62,10 +63,11 @@ export function mailImportCommands(part: MailImportPart, imports: ImportDirector
   }
 
   function importBackup(order: CommandPayload<'mail.import-cpanel'>): ReturnType<typeof importCpanelMessages> {
-    const isServed = (address: string): boolean => part.hasMailbox(order.siteId, address);
+    const { generations = {} } = order;
+    const isServed = (address: string): boolean => part.hasMailbox(order.siteId, address, generations[address] ?? 1);
     // A mailbox that is missing now has not been removed: the document that adds it is still on its way.
     const served = order.addresses.filter(isServed);
-    return withStaging(order.siteId, (site, staging, assertWritable) =>
+    return withStaging(order.siteId, generations, (site, staging, assertWritable) =>
       importCpanelMessages(imports, order, site, staging, async () => {
         assertWritable();
         for (const address of served) if (!isServed(address)) await staging.discard(address);
@@ -81,14 +83,16 @@ export function mailImportCommands(part: MailImportPart, imports: ImportDirector
     if (missing !== undefined) throw new DomainError('conflict', `This node does not serve ${missing}.`);
     if (fetchCount >= FETCHES_AT_ONCE)
       throw new DomainError('conflict', 'Mail is already being fetched for two other sites. Try again later.');
+    const wanted = (configuration.plan?.mailboxes ?? []).filter(({ address }) => order.addresses.includes(address));
+    const generations = Object.fromEntries(wanted.map(({ address, generation = 1 }) => [address, generation]));
     fetchCount += 1;
-    return withStaging(order.siteId, async (_site, staging, assertWritable) =>
+    return withStaging(order.siteId, generations, async (_site, staging, assertWritable) =>
       fetchMailboxes(order, {
         host: await configuration.describeImapClient(),
         staging,
         assertWritable: (address) => {
           assertWritable();
-          if (!part.hasMailbox(order.siteId, address))
+          if (!part.hasMailbox(order.siteId, address, generations[address]))
             throw new DomainError('conflict', 'The mailbox was removed while its mail was being copied.');
         },
         layoutOf: (address) => configuration.plan?.mailboxes.find((one) => one.address === address)?.layout,

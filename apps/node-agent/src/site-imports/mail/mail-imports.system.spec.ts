@@ -177,6 +177,15 @@ describe.runIf(process.getuid?.() === 0)('imports of mail', { timeout: 480_000 }
     expect(await erase('leaving')).toEqual({});
   });
 
+  it("copies a backup into the mailbox's generation, also before the node knows the mailbox", async () => {
+    const address = `second@${DOMAIN}`;
+    await writeMessage(`${rig.mail.root}/imports/again/homedir/mail/${DOMAIN}/second`, 1, 'Subject: new\n\nHi\n');
+    const order = { source: 'again', siteId: rig.site.id, addresses: [address], generations: { [address]: 2 } };
+    await rig.mail.commands['mail.import-cpanel'](order);
+    await rig.setMailboxes({ second: { generation: 2 } });
+    expect([await listSubjects('second'), existsSync(rig.maildirOf('second'))]).toEqual([['new'], false]);
+  });
+
   describe('from an IMAP server', () => {
     const ODD_PASSWORD = ` <"50%u" $HOME \\ #ü %{user} `;
     const lines: string[] = [];

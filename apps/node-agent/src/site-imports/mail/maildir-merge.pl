@@ -1,5 +1,6 @@
 # Adds messages from another server to the mailboxes of a site. It deletes no message, and adds none twice.
 # Its arguments are a step, the site's directory `mail`, and a staging directory with DOMAIN/NAME/[.DIRECTORY/]cur/FILE.
+# Pairs of DOMAIN/NAME and a directory below `mail` follow, for the mailboxes that are not in DOMAIN/NAME.
 #
 # select: reads lines of MAILBOX, DIRECTORY, FILE and IDENTITY, separated by tabs, and prints 1 for each message that has
 #         to be staged and 0 for the others. A message that was imported earlier gets the flags that have changed.
@@ -12,7 +13,7 @@ use warnings;
 use Fcntl qw(O_CREAT O_EXCL O_WRONLY);
 use IO::Handle;
 
-my ($step, $root, $staging) = @ARGV;
+my ($step, $root, $staging, %homes) = @ARGV;
 # The other server goes on giving out UIDs, which a client must not see for other messages here.
 my $UID_GAP = 100_000;
 my $STALE_LOCK_SECONDS = 120;
@@ -53,9 +54,12 @@ sub flags_of { $_[0] =~ /:2,([A-Za-z]*)/ ? $1 : '' }
 sub with_flags { ($_[0] =~ s/:.*//r =~ s{^new/}{cur/}r) . ':2,' . join '', sort split //, $_[1] }
 sub list_messages { my ($path) = @_; map { my $part = $_; map { "$part/$_" } list_directory("$path/$part") } qw(cur new) }
 
+sub home_of { $homes{$_[0]} // $_[0] }
+
 sub open_folder {
   my ($mailbox, $name) = @_;
-  my $folder = { path => "$root/$mailbox/Maildir/$name", record => "$root/$mailbox/imported/" . ($name || 'INBOX') };
+  my $home = home_of($mailbox);
+  my $folder = { path => "$root/$home/Maildir/$name", record => "$root/$home/imported/" . ($name || 'INBOX') };
   $folder->{files} = { map { key_of($_) => $_ } list_messages($folder->{path}) };
   for (read_lines($folder->{record})) {
     my ($key, $identity, $local_key, $flags) = split /\t/, $_, -1;
@@ -280,7 +284,8 @@ sub merge_folder {
 # Most clients show only the mail directories to which the user has subscribed.
 sub subscribe {
   my ($mailbox, @created) = @_;
-  my ($from, $path) = ("$staging/$mailbox/subscriptions", "$root/$mailbox/Maildir/subscriptions");
+  my $home = home_of($mailbox);
+  my ($from, $path) = ("$staging/$mailbox/subscriptions", "$root/$home/Maildir/subscriptions");
   my @lines = read_lines($path);
   return write_lines('>', $path, read_lines($from)) if !@lines && -f $from;
   my @names = map { substr $_, 1 } @created or return;
@@ -299,7 +304,7 @@ sub merge_mailboxes {
       $total += $count;
       push @new_folders, $name if $is_new && $name;
     }
-    subscribe($mailbox, @new_folders) if -d "$root/$mailbox/Maildir";
+    subscribe($mailbox, @new_folders) if -d join '/', $root, home_of($mailbox), 'Maildir';
   }
   print $total;
 }

@@ -1,8 +1,9 @@
+import { relative } from 'node:path';
 import { Readable } from 'node:stream';
 import { buffer, text } from 'node:stream/consumers';
 import { DomainError } from '#libs/errors';
 import { embedFile } from '#libs/host';
-import { domainOf, localPartOf, type MailSite } from '#libs/mail';
+import { domainOf, localPartOf, mailboxHomeOf, type MailSite } from '#libs/mail';
 import { asSiteUser, type RunAsSite } from '../../shared/site-user.js';
 
 const MERGE_SCRIPT = embedFile(import.meta.url, './maildir-merge.pl');
@@ -26,11 +27,17 @@ export class MaildirStaging {
   readonly run: RunAsSite;
   readonly directory: string;
   private readonly root: string;
+  private readonly homes: readonly string[];
 
-  constructor(site: MailSite) {
+  /** `generations` is by address, and may lack the mailboxes that are the first at theirs. */
+  constructor(site: MailSite, generations: Readonly<Record<string, number>>) {
     this.run = asSiteUser(site.uid);
     this.root = `${site.directory}/mail`;
     this.directory = `${this.root}/.import`;
+    this.homes = Object.entries(generations).flatMap(([address, generation]) => [
+      mailboxPathOf(address),
+      relative(this.root, mailboxHomeOf(site.directory, address, generation)),
+    ]);
   }
 
   pathOf(address: string, folder: string): string {
@@ -46,7 +53,7 @@ export class MaildirStaging {
         yield `${mailboxPathOf(address)}\t${folder}\t${file}\t${identity}\n`;
       }
     }
-    await this.run('/usr/bin/perl', ['-e', MERGE_SCRIPT, 'select', this.root, this.directory], {
+    await this.run('/usr/bin/perl', ['-e', MERGE_SCRIPT, 'select', this.root, this.directory, ...this.homes], {
       input: Readable.from(renderLines()),
       output: async (from) => void (answer = await buffer(from)),
     });
@@ -59,7 +66,7 @@ export class MaildirStaging {
     let printed = '';
     // Without this, a power cut could leave empty files of messages that count as imported.
     await this.run('/usr/bin/sync', ['-f', this.directory]);
-    await this.run('/usr/bin/perl', ['-e', MERGE_SCRIPT, 'merge', this.root, this.directory], {
+    await this.run('/usr/bin/perl', ['-e', MERGE_SCRIPT, 'merge', this.root, this.directory, ...this.homes], {
       output: async (from) => void (printed = await text(from)),
     });
     return Number(printed);

@@ -87,7 +87,7 @@ function* checkCluster(
 
 function* checkSite(site: PlannedSite, { sites, claims, takenSiteNames }: ImportFacts): Generator<string> {
   for (const { name } of site.databases.filter(({ bytes }) => bytes === 0))
-    yield `The dump of ${name} is empty. Make a new backup, or name the databases of ${site.domains[0]} without it.`;
+    yield `The dump of ${name} is empty or missing. Make a new backup, or name the databases of ${site.domains[0]} without it.`;
   for (const [type, count] of [
     ['mailbox', 'mailboxes'],
     ['mail-forwarder', 'forwarders'],

@@ -10,6 +10,8 @@ import { readDnsService } from '../../../dns/dns-service.entity.js';
 import { type ReportingNode, Reports } from '../../../fleet/node-reports/reports.js';
 import { rowsOf } from '../../../platform/database/rows-of.js';
 import { PhpReports } from '../../../sites/php/php-reports.js';
+import { DomainClaim } from '../../../sites/core/domain-claim.js';
+import type { SiteEntity } from '../../../sites/model/site.entity.js';
 import { StoreEntity } from '../../../storage/model/store.entity.js';
 import { conditionOf } from '../../../storage/stores/store-status.js';
 import { DEFAULT_FIRST } from '../../../storage/stores/store-views.js';
@@ -77,7 +79,7 @@ export class ImportFactsReader {
       account,
       plan: account === null ? await findPlan(tx, choices.plan ?? '') : account.plan,
       totals: account === null ? NO_TOTALS : await readTotals(tx, account.id),
-      sites,
+      sites: await withoutYielding(tx, sites, survey, account?.id ?? null),
       takenSiteNames: new Set(names.map(({ name }) => name)),
       claims: await readClaims(tx, survey),
       phpVersions: new PhpReports(nodes).readStatus('').versions,
@@ -93,10 +95,30 @@ export class ImportFactsReader {
   }
 }
 
-const readPresentSites = (tx: EntityManager, { hosts }: AccountSurvey): Promise<PresentSite[]> =>
+type StoredSite = PresentSite & Pick<SiteEntity, 'id' | 'unprovenDomains'>;
+
+/** Leaves out the unproven names that the import would take from their sites. */
+async function withoutYielding(
+  tx: EntityManager,
+  sites: readonly StoredSite[],
+  { hosts }: AccountSurvey,
+  accountId: string | null,
+): Promise<PresentSite[]> {
+  const wanted = hosts.flatMap(({ domains }) => domains);
+  const claim = await DomainClaim.examine(tx, { kind: 'sale', accountId, siteId: null }, wanted);
+  return sites.map(({ id: siteId, unprovenDomains, ...site }) => ({
+    ...site,
+    domains: site.domains.filter(
+      (domain) => !claim.isYielding({ siteId, domain, origin: unprovenDomains[domain] ?? null }),
+    ),
+  }));
+}
+
+const readPresentSites = (tx: EntityManager, { hosts }: AccountSurvey): Promise<StoredSite[]> =>
   rowsOf(
     tx,
-    `SELECT name, domains, account_id AS "accountId", document_root AS "documentRoot", uses_apache AS "usesApache",
+    `SELECT id, unproven_domains AS "unprovenDomains", name, domains,
+       account_id AS "accountId", document_root AS "documentRoot", uses_apache AS "usesApache",
        php_settings ->> 'version' AS "phpVersion", former_user AS "formerUser", import_id AS "importId",
        source_made_at AS "sourceMadeAt",
        ARRAY(SELECT o.kind || ' ' || o.name FROM site_object o WHERE o.site_id = site.id) AS objects

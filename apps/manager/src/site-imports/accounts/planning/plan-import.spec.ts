@@ -257,6 +257,14 @@ describe(planImport.name, () => {
       expect(again(site).obstacles).not.toEqual([]);
   });
 
+  it('gives each database a quota without a disk limit too, and stops at a missing dump', () => {
+    const databases = DATABASES.map((name, index) => ({ name, bytes: [200, 1, 1, 0][index]! * MIB }));
+    const { sites, obstacles } = plan({}, {}, { databases });
+    const quotas = sites.flatMap((site) => site.databases).map(({ quotaMegabytes }) => quotaMegabytes);
+    expect(quotas.sort()).toEqual([1024, 1024, 1024, 2000]);
+    expect(obstacles).toEqual([expect.stringContaining('acme_unused is empty or missing')]);
+  });
+
   it('gives out quotas that hold the data and fit the plan, or says what exceeds the plan', () => {
     const { sites, obstacles } = plan({}, limitedTo({ diskMegabytes: 1000 }));
     const quotas = sites.flatMap((site) => [site, ...site.databases]);

@@ -2,6 +2,7 @@ import { type AccountSurvey, DOCUMENT_ROOT_PATTERN, type SurveyedHost } from '#l
 import { groupBy } from '#libs/domain';
 import { userNameFor } from '#libs/sites';
 import type { ImportChoices, ImportPlan, PlannedSite } from '../../model/account-import.js';
+import { chooseImportedQuota } from '../../model/database-quota.js';
 import { DatabaseDivision } from './divide-databases.js';
 import { type ChosenHost, findParentHost, HomeDivision, isAtOrBelow, isImported } from './divide-home.js';
 import { findObstacles } from './find-obstacles.js';
@@ -42,7 +43,10 @@ export function planImport(survey: AccountSurvey, choices: ImportChoices, facts:
       documentRoot: DOCUMENT_ROOT_PATTERN.test(root) ? root : ROOT_LINK,
       ...home.shareOf(host),
       ...share,
-      databases: share.databases.map((database) => ({ ...database, quotaMegabytes: 0 })),
+      databases: share.databases.map((database) => ({
+        ...database,
+        quotaMegabytes: chooseImportedQuota(database.bytes),
+      })),
       formerPhpVersion: host.phpVersion,
       phpVersion,
       usesApache: correction.usesApache ?? present?.usesApache ?? host.apacheReason !== null,

@@ -20,7 +20,7 @@ const avoidDefault = (megabytes: number): number =>
 
 /**
  * Gives the new sites and databases quotas that hold their data and fit the account's plan. Without a disk limit they
- * get none. `shortage` says why they do not fit.
+ * stay as they are. `shortage` says why they do not fit.
  */
 export function shareDisk(
   sites: readonly PlannedSite[],

@@ -15,6 +15,7 @@ import { newId } from '../../../platform/common/new-id.js';
 import { Clock } from '../../../platform/config/clock.js';
 import { lockUntilCommit } from '../../../platform/database/advisory-locks.js';
 import { Transactor } from '../../../platform/database/transactor.js';
+import { DomainClaim } from '../../../sites/core/domain-claim.js';
 import { SitesService } from '../../../sites/core/sites.service.js';
 import { CronJobs } from '../../../sites/cron/cron-jobs.service.js';
 import { SiteObjectEntity } from '../../../sites/model/site-object.entity.js';
@@ -178,7 +179,12 @@ export class ImportObjects {
       ...(choices.store === undefined ? {} : { store: choices.store }),
       ...(choices.virtualIp === undefined ? {} : { virtualIp: choices.virtualIp }),
     };
-    return this.sites.creation(actor, { name, spec }, { dryRun }, id);
+    const work: Change<unknown>['work'] = async (tx) => {
+      const accountId = (await findAccount(tx, plan.account))?.id ?? null;
+      const claim = await DomainClaim.examine(tx, { kind: 'sale', accountId, siteId: id }, domains);
+      return this.sites.creation(actor, { name, spec }, { dryRun }, id, claim).work(tx);
+    };
+    return { ...this.sites.creation(actor, { name, spec }, { dryRun }, id), work };
   }
 
   private buildUpdate({ actor }: ImportRun, planned: PlannedSite, site: SiteEntity, dryRun: boolean): Change<unknown> {

@@ -1,10 +1,10 @@
 import { quoteName } from '../../server/sql.js';
 import { Dice } from './dice.js';
-import { generateTable } from './generate-tables.js';
+import { generateEveryType, generateTable } from './generate-tables.js';
 
 const COLLATIONS = ['utf8mb4_general_ci', 'utf8mb4_uca1400_as_cs', 'latin1_german2_ci', 'utf8mb3_bin'];
 const MODES = ['', 'TRADITIONAL', 'ANSI', 'NO_BACKSLASH_ESCAPES', 'ANSI_QUOTES,EMPTY_STRING_IS_NULL'];
-const LENIENT = `SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO', NAMES utf8mb4`;
+const LENIENT = `SET sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES', NAMES utf8mb4`;
 const SEQUENCE_OPTIONS = ['', 'NOCACHE', 'INCREMENT -3', 'MAXVALUE 5 CYCLE', 'MAXVALUE 500'];
 const SCHEDULES = [`AT '2037-01-01 12:00'`, `EVERY '1:30' HOUR_MINUTE STARTS '2020-01-01' ENDS '2037-01-01'`];
 const LITERALS = ["'größe 😀'", "'it''s'", "'\nUSE other;\r\n-- Dump completed\n'", "'DEFINER=a@b VIEW v'"];
@@ -38,6 +38,7 @@ export function generateSchema({ seed, databases, hasComments }: SchemaOptions):
       return { ...table, database, path: `${database}.${table.name}` };
     }),
   );
+  statements.push(`USE ${dice.pick(names)}`, 'ALTER DATABASE COLLATE utf8mb4_general_ci', ...generateEveryType(dice));
   const linked = tables.filter(({ allowsForeignKeys }) => allowsForeignKeys).map(({ path }) => path);
   for (const [index, path] of linked.entries()) {
     const parent = `${linked.at(index - 1)} (id) ${dice.maybe('ON DELETE CASCADE')}`;

@@ -1,61 +1,6 @@
+import { CHARACTER_SETS, OTHER_TYPES, SHAPES, textsIn, type TypeGroup } from './column-types.js';
 import type { Dice } from './dice.js';
 
-const TEXTS = [
-  "''",
-  "' '",
-  "'NULL'",
-  "'größe 表 я 😀'",
-  String.raw`'a\\\'b"\0\r\n\Z'`,
-  "';\nUSE x;\n-- /*'",
-  "'DEFINER=a@b'",
-];
-const BYTES = ["''", '0x00', '0xFF5C27', '0x0D0A1A'];
-const TIMES = ["'0000-00-00'", "'2024-03-31 02:30:00.123456'", "'1971-01-01'"];
-const CHARACTER_SETS =
-  `armscii8 ascii big5 binary cp1250 cp1251 cp1256 cp1257 cp850 cp852 cp866 cp932 dec8 eucjpms euckr
-  gb2312 gbk geostd8 greek hebrew hp8 keybcs2 koi8r koi8u latin1 latin2 latin5 latin7 macce macroman sjis swe7 tis620 ucs2
-  ujis utf16 utf16le utf32 utf8mb3 utf8mb4`.split(/\s+/);
-const TYPES: readonly (readonly [types: string[], values: string[]])[] = [
-  [
-    ['tinyint', 'smallint(4) zerofill', 'mediumint', 'bigint', 'bigint unsigned'],
-    ['0', '-1', '18446744073709551615'],
-  ],
-  [
-    ['decimal(65,30)', 'double', 'double(12,3)'],
-    ['0.1e0 + 0.2e0', '-1.7976931348623157e308', '5e-324', '1 / 3'],
-  ],
-  [
-    ['float', 'float(12,2)'],
-    ['0', '-0.1', '12345.6', '1e-30'],
-  ],
-  [
-    ['bit(1)', 'bit(13)', 'bit(64)'],
-    ['0', '39', '92', '~0'],
-  ],
-  [
-    ['date', 'datetime', 'datetime(6)', 'timestamp(3) NULL ON UPDATE now(3)'],
-    [...TIMES, "'2020-00-00'"],
-  ],
-  [
-    ['time(2)', 'year'],
-    ['0', "'-838:59:59'", '2155'],
-  ],
-  [['binary(5)', 'varbinary(9)', 'blob', 'longblob COMPRESSED'], BYTES],
-  [
-    ["enum('2','1','it''s','ß')", "set('2','1','it''s','ß')"],
-    ["'ß'", '1', '3', "'invalid'"],
-  ],
-  [['json'], [String.raw`'{"a": "\\"😀"}'`, "'[]'"]],
-  [['uuid'], ["'123e4567-e89b-12d3-a456-426614174000'"]],
-  [
-    ['inet6', 'inet4'],
-    ["'2001:db8::1'", "'192.0.2.1'"],
-  ],
-  [
-    ['point', 'geometry'],
-    ['point(1.5, -2)', "ST_GeomFromText('POINT(39 92)', 4326)"],
-  ],
-];
 /** A further part of the definition, and the options of the table. Only the first kind gets foreign keys. */
 const KINDS = [
   ['', ''],
@@ -72,7 +17,7 @@ const KINDS = [
   ['', 'PARTITION BY HASH (id) PARTITIONS 2'],
   ['', 'PARTITION BY RANGE (id) (PARTITION low VALUES LESS THAN (2), PARTITION high VALUES LESS THAN MAXVALUE)'],
   [`, words text CHARSET utf8mb4 DEFAULT 'some words', FULLTEXT (words)`, 'ROW_FORMAT=COMPRESSED'],
-  [', long_key blob, UNIQUE (long_key), KEY (n DESC) IGNORED', `COMMENT 'it''s; ENGINE=MyISAM'`],
+  [', long_key blob, UNIQUE (long_key), KEY (n DESC) IGNORED', `COMMENT 'it''s 😀; ENGINE=MyISAM'`],
 ] as const;
 
 /** Each table has the columns `id` and `n`. */
@@ -82,11 +27,53 @@ export interface GeneratedTable {
   readonly statements: string[];
 }
 
-function generateColumn(dice: Dice, isPartitioned: boolean): { name: string; type: string; values: string[] } {
-  const textType = `${dice.pick(['char(30)', 'varchar(30)', 'text'])} ${dice.pick(['', `CHARSET ${dice.pick(CHARACTER_SETS)}`])}`;
-  const allowed = TYPES.filter(([types]) => !isPartitioned || !types.includes('point'));
-  const [types, values] = dice.below(3) === 0 ? [[textType], TEXTS] : dice.pick(allowed);
-  return { name: dice.name(), type: dice.pick(types) + dice.maybe(dice.maybe(' INVISIBLE')), values };
+interface GeneratedColumn {
+  readonly name: string;
+  readonly type: string;
+  readonly values: readonly string[];
+}
+
+/** The server refuses a default that it would have to cut, so each is used only where it fits. */
+const DEFAULTS: readonly (readonly [type: RegExp, values: readonly string[]])[] = [
+  [/^float( unsigned|$)/, ['1234567', '52.520008', '1.17549435e-38']],
+  [/^float\(12/, ['1234567.89']],
+  [/^double$/, ['0.30000000000000004', '5e-324']],
+  [/^year/, ['1901', '2155']],
+  [/^(var)?binary|blob/, ["x'FF0027'", "'😀'"]],
+  [/^(enum|set).*yes.*utf/, ["'👎 no'", "'?'"]],
+  [/^enum.*cp932/, ["x'8790'"]],
+  [/^enum.*FF.*binary/, ["x'00FE'"]],
+  [/(char\(|text).*cp932/, ["x'8790'"]],
+  [/(char\(|text).*utf(8mb4|16|32)/, ["'😀'", String.raw`'it''s 😀?\n\\'`]],
+];
+
+function declareColumn(dice: Dice, type: string, values: readonly string[], hasDefault: boolean): GeneratedColumn {
+  const [, defaults] = DEFAULTS.find(([pattern]) => hasDefault && pattern.test(type)) ?? [];
+  const more = defaults === undefined ? '' : ` ${dice.maybe('NOT NULL')} DEFAULT ${dice.pick(defaults)}`;
+  return { name: dice.name(), type: type + more + dice.maybe(" COMMENT '😀 DEFAULT ''?'''"), values };
+}
+
+function generateColumn(dice: Dice, isPartitioned: boolean): GeneratedColumn {
+  const allowed = isPartitioned ? OTHER_TYPES : [...OTHER_TYPES, dice.pick(SHAPES)];
+  const [types, values] = dice.below(3) === 0 ? textsIn(dice.pick(CHARACTER_SETS)) : dice.pick(allowed);
+  const column = declareColumn(dice, dice.pick(types), values, dice.below(2) === 0);
+  return { ...column, type: column.type + dice.maybe(dice.maybe(' INVISIBLE')) };
+}
+
+/** Generates tables that have every type and every character set between them, each with all its values. */
+export function generateEveryType(dice: Dice): string[] {
+  const texts = CHARACTER_SETS.map((name) => textsIn(name, [dice.pick(['char(30)', 'varchar(30)', 'text'])]));
+  const tables: (readonly TypeGroup[])[] = [...OTHER_TYPES.map((group) => [group]), SHAPES, texts];
+  return tables.flatMap((groups) => {
+    const columns = groups.flatMap(([types, values]) => types.map((type) => declareColumn(dice, type, values, true)));
+    const count = 1 + Math.max(...columns.map(({ values }) => values.length));
+    const rows = Array.from({ length: count }, (_, index) => columns.map(({ values }) => values[index] ?? 'NULL'));
+    const [name, options] = [dice.name(), dice.maybe('WITH SYSTEM VERSIONING')];
+    return [
+      `CREATE TABLE ${name} (${columns.map((column) => `${column.name} ${column.type}`).join()}) ${options}`,
+      `INSERT IGNORE INTO ${name} VALUES ${rows.map((row) => `(${row.join()})`).join()}`,
+    ];
+  });
 }
 
 export function generateTable(dice: Dice, sequences: readonly string[]): GeneratedTable {
@@ -105,7 +92,7 @@ export function generateTable(dice: Dice, sequences: readonly string[]): Generat
   const statements = [
     `CREATE TABLE ${name} (id int AUTO_INCREMENT PRIMARY KEY, n int, parent int DEFAULT 0,
        ${columns.map((column) => `${column.name} ${column.type}`).join()} ${extras.join('')} ${definition}) ${options}`,
-    `INSERT INTO ${name} (id, n, ${columns.map((column) => column.name).join()}) VALUES ${rows.join()}`,
+    `INSERT IGNORE INTO ${name} (id, n, ${columns.map((column) => column.name).join()}) VALUES ${rows.join()}`,
     `UPDATE ${name} SET n = 1 WHERE id < 2`,
     `DELETE FROM ${name} WHERE id = 3`,
   ];

@@ -1,8 +1,6 @@
-/** Says what will be missing or different after a restore. */
+/** Says what will be missing after a restore. */
 export interface DumpNote {
   readonly text: string;
-  /** Whether something is missing from the dump, rather than changed by it. */
-  readonly isOmission?: boolean;
   /** The object that the dump lacks completely. Its kind is a word of SQL, such as `VIEW`. */
   readonly omitted?: { readonly kind: string; readonly name: string };
 }

@@ -1,10 +1,11 @@
 import { type DatabaseDefaults, listPrograms, readProgram } from '../../checkpoints/stored-programs.js';
+import { readColumns } from '../../server/columns.js';
 import { quoteName, type Sql } from '../../server/sql.js';
 import type { DumpNote } from './dump-notes.js';
-import { renderProgram } from './dump-text.js';
+import { renderComment, renderProgram } from './dump-text.js';
 
 export interface ProgramSource {
-  /** A session in the database. No view is opened, so it may be root's. */
+  /** A session in the database. Only `dumpViews` opens views, so for the rest it may be root's. */
   readonly sql: Sql;
   readonly database: string;
   readonly defaults: DatabaseDefaults;
@@ -25,14 +26,34 @@ export async function* dumpPrograms(
     if (!kinds.includes(listed.kind)) continue;
     const program = await readProgram(sql, listed);
     const subject = `The ${listed.kind.toLowerCase()} ${quoteName(listed.name)}`;
-    if (program?.statement.includes('\uFFFD') === true)
-      onNote({ text: `${subject} contains bytes that are not text, which the dump replaces with \uFFFD.` });
     if (program === null)
       onNote({
         text: `${subject} is not in the dump, because it belongs to another database user.`,
-        isOmission: true,
         omitted: listed,
       });
     else yield renderProgram(program, defaults);
   }
+}
+
+/** Yields the statements that create the views. This opens them, so the session must not be root's. */
+export async function* dumpViews(
+  { sql, database, defaults, onNote }: ProgramSource,
+  names: readonly string[],
+): AsyncGenerator<string> {
+  const definitions: string[] = [];
+  for (const name of names) {
+    const [view, columns] = [quoteName(name), await readColumns(sql, database, name)];
+    const program = await readProgram(sql, { kind: 'VIEW', name });
+    if (columns.length === 0 || !program?.statement) {
+      const omitted = { kind: 'VIEW', name };
+      onNote({ text: `The view ${view} is broken, so the dump has it only as a comment.`, omitted });
+      yield renderComment(`Broken view ${view}: ${program?.statement ?? ''}`);
+      continue;
+    }
+    // A view can use a later one, so each begins as a placeholder with the same columns.
+    const placeholder = columns.map((column) => `1 AS ${quoteName(column.name)}`).join(', ');
+    yield `\nDROP TABLE IF EXISTS ${view};\nCREATE OR REPLACE VIEW ${view} AS SELECT ${placeholder};\n`;
+    definitions.push(renderProgram(program, defaults));
+  }
+  yield* definitions;
 }

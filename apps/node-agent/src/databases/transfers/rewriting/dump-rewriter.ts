@@ -35,7 +35,9 @@ const SERVER_WIDE =
 /** The rows of a table whose default uses a sequence cannot be inserted under this lock, which a load does not need. */
 const LOCK = new RegExp(String.raw`^LOCK TABLES ${IDENTIFIER} WRITE;$`);
 const SQL_MODE = /(?:\s|,|@@(?:SESSION\.)?)sql_mode\s*=\s*('_*'|"_*"|[@\w]+)/dgi;
+/** As mariadb-dump writes it. A dump of our own has `= ON`, and its row ends need no change. */
 const INSERT_HISTORY = /\bsystem_versioning_insert_history=(.)/dgi;
+const COLUMN_AFTER_ROW_END = /\bAS ROW END\b[^,]*,\s*[`"]/i;
 const FIRST_LINE = /^-- (?:MariaDB|MySQL) dump \d/;
 /** The headers of mysqldump, of Sequel Ace, and of phpMyAdmin, which translates the word before the colon. */
 const NAMING_COMMENT = /^(?:-- Host: .{0,300} Database: (\S+)|# Database: (\S+)|-- [^:`]{1,40}: +(`[^`]+`))\s*$/;
@@ -66,6 +68,8 @@ export class DumpRewriter {
   private usedDatabase: string | null = null;
   private isOwnDump = false;
   private isInsertingHistory = false;
+  /** In the table that was created last. Other columns can then hold the same time as an ordinary value. */
+  private isRowEndLast = true;
   private isFromPhpMyAdmin = false;
   /** The line that a complete dump still has to have. */
   private awaitedLine: string | null = null;
@@ -112,6 +116,7 @@ export class DumpRewriter {
     if (substitute !== null) return substitute + keepLineBreaks(text);
     this.followSettings(statement);
     this.followTransaction(statement);
+    if (/^\s*CREATE TABLE\b/i.test(statement.code)) this.isRowEndLast = !COLUMN_AFTER_ROW_END.test(statement.code);
     this.dropDefiners(statement);
     this.dropNestedComments(statement);
     this.tables.adapt(statement, this.isOwnDump);
@@ -141,7 +146,7 @@ export class DumpRewriter {
   private adaptRowEnds(rows: string): string {
     if (!this.isInsertingHistory) return rows;
     const { own, foreign } = this.target.rowEnds;
-    const adapted = rows.replaceAll(`'${foreign}'`, `'${own}'`);
+    const adapted = rows.replaceAll(new RegExp(`'${foreign}'${this.isRowEndLast ? '(?!,)' : ''}`, 'g'), `'${own}'`);
     if (adapted !== rows)
       this.addNote(`In versioned tables, ${foreign} became ${own}, which marks a current row here.`);
     return adapted;

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { type Sql, withSql } from '../../server/sql.js';
 import { PlainMariadb } from '../../testing/plain-mariadb.js';
 import { type Contents, mapContents, readContents } from '../../testing/read-contents.js';
 import { Dice } from '../../testing/schemas/dice.js';
@@ -36,6 +37,32 @@ const readSite = (server: TransferRig) => Promise.all(anna.databases.map((name) 
 const ignoreOrigin = (contents: Contents): Contents =>
   mapContents(contents, (value, property) => (property === 'definer' ? null : value.replaceAll('`former`', '`shop`')));
 
+/** MariaDB has no list of its types, so this tries every word that it knows as the type of a column. */
+async function listServerTypes(sql: Sql): Promise<string[]> {
+  const words = await sql(`SELECT word FROM information_schema.keywords UNION SELECT name FROM mysql.help_topic
+    UNION SELECT plugin_name FROM information_schema.plugins WHERE plugin_type = 'DATA TYPE'`);
+  const types = new Set<string>();
+  for (const word of new Set(words.flatMap((row) => row['word']?.toLowerCase().match(/\w+/g) ?? []))) {
+    for (const size of ['', '(1)', "('a')"]) {
+      const creation = sql(`CREATE OR REPLACE TEMPORARY TABLE mysql.probe (a ${word}${size})`);
+      if ((await creation.catch(() => null)) === null) continue;
+      types.add((await sql('SHOW COLUMNS FROM mysql.probe'))[0]?.['Type']?.replace(/\W[^]*/, '') ?? '');
+    }
+  }
+  return [...types];
+}
+
+it('generates every type and character set that the server has', { timeout: 300_000 }, async () => {
+  await plain.run('CREATE DATABASE shop', ...generateSchema({ seed: 1, databases: [shop.name], hasComments: false }));
+  await withSql(plain.access, async (sql) => {
+    const columns = await sql(`SELECT data_type AS type, character_set_name AS name FROM information_schema.columns
+      WHERE table_schema = 'shop'`);
+    expect(new Set(columns.map(({ type }) => type))).toEqual(new Set(await listServerTypes(sql)));
+    const characterSets = (await sql('SHOW CHARACTER SET')).map((row) => row['Charset']);
+    expect(new Set(columns.map(({ name }) => name ?? 'binary'))).toEqual(new Set(characterSets));
+  });
+});
+
 describe.each(SEEDS)('the schema of seed %i', { timeout: 300_000 }, (seed) => {
   it('survives imports that do not mention it, and a restore on the same and on an empty server', async () => {
     await rig.inShop(...generateSchema({ seed, databases: anna.databases, hasComments: true }));
@@ -65,8 +92,9 @@ describe.each(SEEDS)('the schema of seed %i', { timeout: 300_000 }, (seed) => {
   it('is imported under another name as a plain MariaDB loads it', async () => {
     const dice = new Dice(seed);
     const schema = generateSchema({ seed, databases: ['former'], hasComments: false });
-    // mariadb-dump would hang on an event that uses a name with `;;`.
-    await plain.run('CREATE DATABASE former', ...schema.map((statement) => statement.replaceAll(';;', ';')));
+    // mariadb-dump would hang on an event that uses a name with `;;`, and no server loads its binary choices.
+    const dumpable = schema.map((statement) => statement.replaceAll(';;', ';').replaceAll(" DEFAULT x'00FE'", ''));
+    await plain.run('CREATE DATABASE former', ...dumpable);
     const style = DUMP_STYLES.filter(() => dice.below(2) === 0);
     const options = [...style, '--routines', '--events', '--dump-history', '--databases', 'former'];
     await rig.importText(await plain.dump(...options));

@@ -1,5 +1,7 @@
+import { readFile } from 'node:fs/promises';
 import type { Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
+import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { withSql } from '../../server/sql.js';
 import { newUser } from '../../testing/database-node.js';
@@ -23,30 +25,50 @@ async function backUpAndRestore(): Promise<[string, string]> {
 }
 
 describe('a backup and its restore', { timeout: 300_000 }, () => {
-  it.each([
-    [/FLOAT column `t`.`a` to six digits/, 'CREATE TABLE t (a float) SELECT 1234567 AS a'],
-    [/only one is restored/, 'CREATE TABLE t (a float PRIMARY KEY); INSERT INTO t VALUES (1234567), (1234568)'],
-    [/characters in the column `t`.`a`/, 'CREATE TABLE t (a text CHARSET cp932); INSERT INTO t VALUES (0x8790)'],
-    [/choices of `t`.`a`/, `CREATE TABLE t (a enum('no', '👍')); INSERT INTO t VALUES (2)`],
-    [
-      /history of `t` is not in the dump/,
-      `CREATE TABLE t (a int, s bigint unsigned AS ROW START, e bigint unsigned AS ROW END, PERIOD FOR SYSTEM_TIME (s, e))
-       WITH SYSTEM VERSIONING; INSERT INTO t (a) VALUES (1); UPDATE t SET a = 2`,
-    ],
-    [
-      /event `late` has expired/,
-      `CREATE TABLE t SELECT 1; SET timestamp = 1e9; CREATE EVENT late ON SCHEDULE AT '2010-01-01' DO DO 1`,
-    ],
-    [
-      /view `two lines` is broken/,
-      'CREATE TABLE t SELECT 1; CREATE FUNCTION f() RETURNS int RETURN 1; CREATE VIEW `two\nlines` AS SELECT f(); DROP FUNCTION f',
-    ],
-  ])('both say %s, and the rest is restored', async (note, script) => {
-    await rig.inShop(...script.split(';'));
-    for (const notes of await backUpAndRestore()) expect(notes).toMatch(note);
-    expect(await rig.inShop('SELECT 1 FROM t')).toHaveLength(1);
+  it('both name a broken view, whose definition stays in the dump', async () => {
+    await rig.inShop(
+      'CREATE TABLE t SELECT 1',
+      'CREATE FUNCTION f() RETURNS int RETURN 1',
+      'CREATE VIEW `two\nlines` AS SELECT f() + 12345',
+      'DROP FUNCTION f',
+    );
+    const { file } = await rig.node.agent.transfers.dump(rig.orderFor(shop.name));
+    expect(gunzipSync(await readFile(file)).toString()).toMatch(/^-- Broken view .* 12345/m);
+    for (const notes of await backUpAndRestore()) expect(notes).toMatch(/view `two lines` is broken/);
     await rig.importText('DO 1;');
     expect(await rig.inShop('SELECT 1 FROM t')).toHaveLength(1);
+  });
+
+  it('keep the former rows of a table that is versioned by transaction ids, and the history of the others', async () => {
+    await rig.inShop(
+      `CREATE TABLE t (id int PRIMARY KEY, a float, s bigint unsigned AS ROW START, e bigint unsigned AS ROW END,
+         PERIOD FOR SYSTEM_TIME (s, e)) WITH SYSTEM VERSIONING`,
+      'CREATE TABLE u WITH SYSTEM VERSIONING SELECT 1 AS a',
+      'INSERT INTO t (id, a) VALUES (1, 1234567)',
+      ...['t', 't', 'u'].map((table) => `UPDATE ${table} SET a = a + 1`),
+    );
+    const read = async () => [
+      await rig.inShop('SELECT a + 0e0, e = ~0 FROM t FOR SYSTEM_TIME ALL ORDER BY e'),
+      await rig.inShop('SELECT a, row_start FROM u FOR SYSTEM_TIME ALL ORDER BY a'),
+    ];
+    const before = await read();
+    await rig.importText('DO 1;');
+    expect(await backUpAndRestore()).toEqual(['', '']);
+    expect(await read()).toEqual(before);
+  });
+
+  it('keep the defaults of empty tables, also of one whose foreign key follows an import', async () => {
+    const columns = `a float NOT NULL DEFAULT 1234567, b varchar(1) NOT NULL DEFAULT '😀', c enum('👍 yes', '👎 no')`;
+    await rig.inShop(
+      `CREATE TABLE t (id int AUTO_INCREMENT PRIMARY KEY, ${columns})`,
+      `CREATE TABLE \`shop-archive\`.t (id int REFERENCES shop.t (id), ${columns})`,
+    );
+    await rig.importText('DO 1;');
+    await backUpAndRestore();
+    for (const table of ['t', '`shop-archive`.t'])
+      expect(
+        await rig.inShop(`INSERT INTO ${table} (c) VALUES (2)`, `SELECT a + 0e0 AS a, b, c FROM ${table}`),
+      ).toEqual([{ a: '1234567', b: '😀', c: '👎 no' }]);
   });
 
   it.each([
@@ -58,6 +80,16 @@ describe('a backup and its restore', { timeout: 300_000 }, () => {
       'an impossible date',
       `SET sql_mode = 'ALLOW_INVALID_DATES'; CREATE TABLE t (a date); INSERT INTO t VALUES ('2020-02-31')`,
     ],
+    [
+      'keys that differ in the seventh digit',
+      'CREATE TABLE t (a float KEY); INSERT INTO t VALUES (1234567), (1234568)',
+    ],
+    ['an overdue event', `SET timestamp = 1e9; CREATE EVENT late ON SCHEDULE AT '2010-01-01' DO DO 1`],
+    [
+      'binary strings in a view and a function',
+      `CREATE VIEW v AS SELECT _binary 0xFE AS a, _cp932 0x8790 AS b; CREATE FUNCTION f() RETURNS blob RETURN _binary'\uDCFF'`,
+    ],
+    ['rows of only generated columns', 'CREATE TABLE t (a int AS (1)); INSERT INTO t VALUES (), ()'],
     ['an old row format', 'CREATE TABLE t (a int) ROW_FORMAT=COMPACT'],
     ['names with line breaks', 'CREATE TABLE `a\nb` (`c\nd` int); CREATE VIEW `e\nf` AS SELECT * FROM `a\nb`'],
     ['names that end a comment', 'CREATE TABLE `a*/b` SELECT 1 AS `*/`; CREATE VIEW `e*/f` AS SELECT * FROM `a*/b`'],
@@ -98,6 +130,16 @@ describe('a backup and its restore', { timeout: 300_000 }, () => {
     await backUpAndRestore();
     expect(await rig.readContents()).toEqual(before);
     expect(await rig.inShop('SELECT @@max_allowed_packet AS bytes')).toEqual([{ bytes: String(2 ** 22) }]);
+  });
+
+  it('keep the history of a table with dates that look like the end of a current row', async () => {
+    await rig.inShop(
+      'CREATE TABLE t (a datetime(6)) WITH SYSTEM VERSIONING',
+      `INSERT INTO t VALUES ('2038-01-19 03:14:07.999999'), ('2106-02-07 06:28:15.999999')`,
+    );
+    const before = await rig.readContents();
+    await backUpAndRestore();
+    expect(await rig.readContents()).toEqual(before);
   });
 
   it('leave out only a trigger whose column is gone', async () => {

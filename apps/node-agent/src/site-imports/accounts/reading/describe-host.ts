@@ -1,7 +1,7 @@
 import { join, posix } from 'node:path';
 import type { HtaccessNote, SurveyedHost } from '#libs/contracts';
 import { oneLine } from '../../../shared/one-line.js';
-import { translateFiles } from '../../../sites/htaccess/translate-files.js';
+import { examineFiles } from '../../../sites/htaccess/examine-files.js';
 import type { HomeFile, ReadConfiguration } from './applications.js';
 import type { CopiedHome, FoundHost } from './find-hosts.js';
 import { isPanelFile } from './panel-files.js';
@@ -98,8 +98,8 @@ async function findApacheReason(
   const own = all
     .filter(({ path }) => isAtOrBelow(path, root) && isOwn(path))
     .map(({ path, text }) => ({ directory: path.slice(root.length, -'.htaccess'.length), text }));
-  const { notes } = await translateFiles(own, false);
-  const withApache = notes.some(needsApache) ? (await translateFiles(own, true)).notes : [];
+  const { notes } = await examineFiles(own, false);
+  const withApache = notes.some(needsApache) ? (await examineFiles(own, true)).notes : [];
   const isHelped = ({ file, line }: HtaccessNote): boolean =>
     !withApache.some((one) => one.file === file && one.line === line);
   const note = notes.find((one) => needsApache(one) && isHelped(one));

@@ -152,16 +152,27 @@ async function listEntries(home: string, notes: string[]): Promise<string[]> {
   return entries;
 }
 
+/** cPanel writes `NAME.create` first, and only warns if the dump then fails. `files` are those in the directory `mysql`. */
+function listUndumped(files: readonly string[]): string[] {
+  const present = new Set(files);
+  return files
+    .flatMap((file) => /^(.+)\.create$/.exec(file)?.[1] ?? [])
+    .filter((name) => !present.has(`${name}.sql`) && !WEBMAIL_DATABASES.includes(name));
+}
+
 async function listDumps(staging: Staging, notes: string[]): Promise<AccountSurvey['databases']> {
   const directory = join(staging.pathOf('databases'), 'mysql');
   const databases: AccountSurvey['databases'] = [];
-  for (const file of (await listRealDirectory(directory)).filter((name) => name.endsWith('.sql'))) {
+  const files = await listRealDirectory(directory);
+  for (const file of files.filter((name) => name.endsWith('.sql'))) {
     const [name, found] = [file.slice(0, -'.sql'.length), await lstat(join(directory, file)).catch(() => null)];
     if (WEBMAIL_DATABASES.includes(name)) continue;
     if (found?.isFile() === true && sqlName.safeParse(name).success) databases.push({ name, bytes: found.size });
     else notes.push(`The database ${name} is not imported, because this name is not allowed.`);
   }
-  return databases;
+  // The manager treats an empty dump as an obstacle.
+  const undumped = listUndumped(files).filter((name) => sqlName.safeParse(name).success);
+  return [...databases, ...undumped.map((name) => ({ name, bytes: 0 }))];
 }
 
 /** MySQL 8 stores hashes that MariaDB cannot check, and a server may show no grants, but applications have the password. */

@@ -1,5 +1,5 @@
-# Runs on the former server, and prints the dump of `database`. If `user` is empty, the login's own settings are used.
-# The password is in MYSQL_PWD, where a process list does not show it.
+# Runs on the former server, and prints the `part` of the dump of `database`, or the result of `statements`.
+# If `user` is empty, the login's own settings are used. The password is in MYSQL_PWD, which no process list shows.
 PATH=$PATH:/usr/local/bin:/usr/bin:/bin:/usr/local/mysql/bin
 program=$(command -v mariadb-dump || command -v mysqldump) || { echo 'mysqldump is not installed there.' >&2; exit 3; }
 set --
@@ -14,6 +14,15 @@ if [ -n "$user" ]; then
     *) set -- "$@" "--host=$host" ;;
   esac
 fi
-if [ -n "$with_programs" ]; then set -- "$@" --routines --events; fi
-exec "$program" "$@" --single-transaction --quick --no-tablespaces --hex-blob --max-allowed-packet=1G \
-  --default-character-set=utf8mb4 "$database" </dev/null
+set -- "$@" --quick --max-allowed-packet=1G --default-character-set=utf8mb4
+if [ -n "$statements" ]; then
+  client=$(command -v mariadb || command -v mysql) || { echo 'The client mysql is not installed there.' >&2; exit 3; }
+  printf '%s\n' "$statements" | "$client" "$@" --batch --skip-column-names --skip-force "--database=$database"
+  exit
+fi
+if [ -n "$with_programs" ] && [ "$part" != triggers ]; then set -- "$@" --routines --events; fi
+case $part in
+  definitions) set -- "$@" --no-data --skip-triggers ;;
+  triggers) set -- "$@" --no-data --no-create-info --triggers --skip-routines --skip-events ;;
+esac
+exec "$program" "$@" --single-transaction --no-tablespaces --hex-blob "$database" </dev/null

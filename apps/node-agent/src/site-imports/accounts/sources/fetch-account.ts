@@ -1,5 +1,6 @@
 import { mkdir, rename } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { z } from 'zod';
 import { type AccountSurvey, type CommandPayload, CPANEL_OBJECTS_MAX, sqlName } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
@@ -13,6 +14,7 @@ import type { Application } from '../reading/applications.js';
 import { PANEL_FILES } from '../reading/panel-files.js';
 import { readAccount, surveyAccount } from '../reading/survey-account.js';
 import { removeAll, Staging } from '../staging.js';
+import { dumpExactly } from './exact-dump.js';
 import { FormerServer } from './former-server.js';
 import { writeMailSettings, writeTexts } from './unpack-backup.js';
 
@@ -26,7 +28,7 @@ const HOME_FILTERS = [...PANEL_FILES, '*/iworx-backup'].map((name) => `--exclude
 /** cPanel has an index for each mail directory, which changes all the time and is not imported. */
 const MAIL_FILTERS = ['--exclude=dovecot.index*', '--include=/mail/***', '--include=/etc/***', '--exclude=*'];
 /** The error numbers of MySQL's client for a socket and a port that nothing listens on. */
-const CANNOT_CONNECT = /: 200[23]:/;
+const CANNOT_CONNECT = /(: |ERROR )200[23]\b/;
 const databaseMap = z.object({ MYSQL: z.object({ dbs: z.record(z.string(), z.unknown()) }) });
 
 type Progress = (percent: number, line: string) => void;
@@ -194,7 +196,7 @@ class Dumps {
     }
     await removeAll([join(this.directory, `${database}.sql`)]);
     // Old copies of an application often name a database or a password that no longer exists.
-    if (logins.includes(null) || !/: 10(44|45|49):/.test(reason))
+    if (logins.includes(null) || !/(: |ERROR )10(44|45|49)\b/.test(reason))
       throw new DomainError('command-failed', `The database ${database} cannot be dumped: ${reason}`);
   }
 
@@ -215,10 +217,17 @@ class Dumps {
       ...(login === null ? {} : { MYSQL_PWD: login.password ?? '' }),
     };
     await mkdir(this.directory, { recursive: true });
+    const path = join(this.directory, `${database}.sql`);
+    await removeAll([path]);
+    const notes: string[] = [];
     try {
-      await this.server.run(DUMP_DATABASE, variables, (sql) =>
-        writeDumpFile(sql, join(this.directory, `${database}.sql`)),
-      );
+      await dumpExactly({
+        run: (task, output) =>
+          this.server.run(DUMP_DATABASE, { ...variables, part: '', statements: '', ...task }, output),
+        append: (sql) => writeDumpFile(Readable.from(sql), path, { flags: 'a' }),
+        onNote: (note) => notes.push(`Database ${database}: ${note}`),
+      });
+      this.notes.push(...notes);
       return null;
     } catch (error) {
       if (!(error instanceof CommandFailed)) throw error;

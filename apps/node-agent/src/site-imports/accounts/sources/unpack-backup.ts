@@ -2,7 +2,7 @@ import { lstat, mkdir, rename, stat, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { AccountSurvey, CommandPayload } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { pipeProgram } from '#libs/host';
+import { pipeFiltered } from '#libs/host';
 import { CPANEL_MAIL_FILE } from '#libs/mail';
 import { withHalfOfFreeSpace } from '../../../shared/free-space.js';
 import type { ImportDirectory } from '../../../shared/import-directory.js';
@@ -69,7 +69,7 @@ async function extract(archive: string, into: string, { title, signal }: Work): 
   ];
   const errorNoise = /^tar: (Ignoring unknown|.*time stamp).*\n/gm;
   // An archive's own `.` would otherwise open the directory to other users.
-  await pipeProgram({ program: '/usr/bin/tar', args: [...args, '--no-overwrite-dir'], signal, errorNoise }).catch(
+  await pipeFiltered({ program: '/usr/bin/tar', args: [...args, '--no-overwrite-dir'], signal, errorNoise }).catch(
     (cause: unknown) => {
       signal.throwIfAborted();
       const isDamaged = DAMAGED.test(messageOf(cause));
@@ -84,10 +84,10 @@ async function extract(archive: string, into: string, { title, signal }: Work): 
 /** The admin's directory stays as it is, and hard links need no space. */
 async function linkFiles(directory: string, into: string, { signal }: Work): Promise<void> {
   const args = ['--archive', '--no-target-directory', directory, join(into, 'backup')];
-  await pipeProgram({ program: '/usr/bin/cp', args: ['--link', ...args], signal }).catch(async () => {
+  await pipeFiltered({ program: '/usr/bin/cp', args: ['--link', ...args], signal }).catch(async () => {
     // The directory can be on another file system.
     await removeAll([join(into, 'backup')]);
-    await pipeProgram({ program: '/usr/bin/cp', args, signal });
+    await pipeFiltered({ program: '/usr/bin/cp', args, signal });
   });
 }
 
