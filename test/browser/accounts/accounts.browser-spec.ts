@@ -117,6 +117,42 @@ it('lets the customer add a site and a mail domain within the plan', async () =>
   await press(customer, 'Cancel');
 });
 
+it('lets the customer prove a domain with its TXT record', async () => {
+  await customer.getByRole('link', { name: 'blog.example' }).first().click();
+  await openSiteTab(customer, 'Domains');
+  await press(customer, 'Prove a domain…');
+  const [proof = ''] = /account=\w+/.exec(await customer.getByRole('dialog').innerText()) ?? [];
+  await press(customer, 'Prove');
+  await customer.getByText('Public DNS does not show that blog.example is yours').waitFor();
+  await expectFit(customer, 'prove-domain');
+  dns.records = [{ type: 'TXT', name: '_directorate.blog.example', data: proof }];
+  await press(customer, 'Prove');
+  await customer.getByRole('button', { name: 'Prove a domain…', includeHidden: true }).waitFor({ state: 'detached' });
+  await open(customer, '/sites');
+});
+
+it('lets an operator hand a domain over to a new account, and release one', async () => {
+  const start = admin.url();
+  await open(admin, '/accounts');
+  await press(admin, 'Add account');
+  await fill(admin, { Name: 'blogger', Domain: 'blog.example' });
+  await press(admin, 'Save');
+  await admin.getByRole('button', { name: 'Take these names and save' }).waitFor();
+  await expectFit(admin, 'order-overlap');
+  await press(admin, 'Take these names and save');
+  await readSecret('Password');
+
+  await open(admin, '/sites');
+  await press(admin, 'Release a domain…');
+  await fill(admin, { Domain: 'blog.example' });
+  await press(admin, 'List the names');
+  await admin.getByText('Sites lose these names').waitFor();
+  await expectFit(admin, 'release-domain');
+  await press(admin, 'Release');
+  await admin.getByRole('link', { name: 'blog.example', includeHidden: true }).waitFor({ state: 'detached' });
+  await admin.goto(start);
+});
+
 it('shows the customer why the account is suspended', async () => {
   await press(admin, 'Edit');
   await admin.getByRole('combobox', { name: 'State' }).selectOption('suspended');

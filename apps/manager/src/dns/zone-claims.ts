@@ -10,13 +10,14 @@ import { invalidInput } from '../platform/http/problems/validation.pipe.js';
 import { readClusterNames } from '../sites/core/cluster-names.js';
 import { ASK_AN_OPERATOR } from '../sites/core/granted-change.js';
 import { withParents } from '../sites/core/public-suffixes.js';
+import { isProvenRow } from '../sites/model/proven-domains.js';
 import type { SiteEntity } from '../sites/model/site.entity.js';
 
 const USE_PARENT = {
   hint: 'One zone holds a domain and all names below it. Add the records to the zone of the shorter domain.',
 };
 
-/** Refuses a new zone that is not the site's, overlaps with another zone, or is below another site's domain. */
+/** Refuses a new zone that is not the site's, overlaps with another zone, or is below another site's proven domain. */
 export async function assertDomainIsFree(tx: EntityManager, domain: string, site: SiteEntity): Promise<void> {
   const refuse = (message: string): DomainError => invalidInput([{ pointer: '/spec/domain', message }]);
   if (!site.domains.includes(domain) || domain.startsWith('*'))
@@ -24,12 +25,16 @@ export async function assertDomainIsFree(tx: EntityManager, domain: string, site
   if (domain.length > DOMAIN_MAX_LENGTH) throw refuse(DOMAIN_TOO_LONG);
   if (isInZone(DNS_HEALTH.name, domain)) throw refuse(`${domain} is reserved for health checks`);
   await assertNoOverlap(tx, domain, site);
-  const parents = await rowsOf(tx, 'SELECT 1 FROM site_domain WHERE domain = ANY ($1) AND site_id <> $2 LIMIT 1', [
-    withParents(domain)
-      .slice(1)
-      .flatMap((parent) => [parent, `*.${parent}`]),
-    site.id,
-  ]);
+  const parents = await rowsOf(
+    tx,
+    `SELECT 1 FROM site_domain d WHERE domain = ANY ($1) AND site_id <> $2 AND ${isProvenRow('d')} LIMIT 1`,
+    [
+      withParents(domain)
+        .slice(1)
+        .flatMap((parent) => [parent, `*.${parent}`]),
+      site.id,
+    ],
+  );
   if (parents.length > 0) throw new DomainError('conflict', `${domain} is below a domain of another site.`, USE_PARENT);
 }
 
@@ -39,8 +44,9 @@ async function assertNoOverlap(tx: EntityManager, domain: string, site: SiteEnti
     tx,
     `SELECT z.spec ->> 'domain' AS domain, s.id AS "siteId" FROM site_object z JOIN site s ON s.id = z.site_id
      WHERE z.kind = 'dns-zone' AND s.state <> 'archived' AND z.spec ->> 'domain' = ANY (s.domains)
-       AND (z.spec ->> 'domain' = ANY ($1) OR right(z.spec ->> 'domain', length($2) + 1) = '.' || $2) LIMIT 1`,
-    [withParents(domain), domain],
+       AND (z.spec ->> 'domain' = ANY ($1) OR right(z.spec ->> 'domain', length($2) + 1) = '.' || $2)
+       AND NOT (s.id <> $3 AND z.spec ->> 'domain' = ANY ($1) AND s.unproven_domains ? (z.spec ->> 'domain')) LIMIT 1`,
+    [withParents(domain), domain, site.id],
   );
   if (other === undefined) return;
   const which = other.siteId === site.id ? `the zone ${other.domain}` : 'a zone of another site';

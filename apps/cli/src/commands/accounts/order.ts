@@ -14,6 +14,7 @@ interface OrderOptions extends ChangeOptions {
   readonly externalId?: string;
   readonly login?: string;
   readonly password?: boolean;
+  readonly takeOver?: boolean;
 }
 
 /** Adds `accounts order`. */
@@ -25,12 +26,13 @@ export function addOrder(noun: Command, sessionOf: SessionOf, prompt: Prompt): v
     .option('--external-id <text>', 'the ID of the account in a billing system')
     .option('--login <name>', 'the name of the login (default: the name of the account)')
     .option('--password', 'prompt for a password; without one, the customer needs a sign-in link or a reset')
+    .option('--take-over', 'take the domain and all names in it from the sites that have them')
     .action(async (name: string, domain: string, options: OrderOptions, command: Command) => {
       const session = sessionOf(command);
-      const { wait: _wait, dryRun: _dryRun, password: isAsked, ...fields } = options;
+      const { wait: _wait, dryRun: _dryRun, password: isAsked, takeOver, ...fields } = options;
       const password =
         isAsked === true ? { password: await prompt.secret(`Password for ${options.login ?? name}: `) } : {};
-      const body = { name, domain, ...fields, ...password };
+      const body = { name, domain, ...fields, ...password, ...(takeOver === true && { takesOverDomain: true }) };
       const isWaiting = isAwaited(options);
       const deadlineMs = Date.now() + (isWaiting ? secondsOf(options.wait ?? true) * 1000 : 0);
       const send = async () => {

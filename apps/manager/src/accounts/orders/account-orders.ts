@@ -2,7 +2,7 @@ import { setTimeout } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
-import { readDomain, shownDomain } from '#libs/sites';
+import { shownDomain } from '#libs/sites';
 import type { Change, Changed } from '../../changes/change.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { objectName } from '../../platform/actor/granted-object.js';
@@ -11,6 +11,9 @@ import { newId } from '../../platform/common/new-id.js';
 import { Clock } from '../../platform/config/clock.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
+import { DomainClaim } from '../../sites/core/domain-claim.js';
+import { releaseDomain, requireDomain } from '../../sites/core/domain-ownership.js';
+import { ASK_AN_OPERATOR } from '../../sites/core/granted-change.js';
 import type { SiteView } from '../../sites/core/site.dto.js';
 import { SiteViews } from '../../sites/core/site-views.js';
 import { SitesService } from '../../sites/core/sites.service.js';
@@ -43,8 +46,9 @@ export class AccountOrders {
   /** Builds the change. If the order was filled before, the change leaves everything as it is now. */
   async filling(actor: Actor, order: AccountOrder, dryRun: boolean): Promise<Change<FilledOrder>> {
     const { name, plan = '', email = '', externalId = '', login = name, password } = order;
-    const read = readDomain(order.domain);
-    if ('refusal' in read) throw invalidInput([{ pointer: '/domain', message: read.refusal }]);
+    const domain = requireDomain(order.domain);
+    if (order.takesOverDomain === true && !actor.scopes.has('sites:write'))
+      throw new DomainError('forbidden', 'Only an operator can take a domain from other customers.', ASK_AN_OPERATOR);
     const id = newId(this.clock.now());
     const account = this.accounts.creation(actor, { name, spec: { plan, email, externalId } }, { dryRun }, id);
     const user = await this.logins.saving(
@@ -55,15 +59,18 @@ export class AccountOrders {
     );
     // The customer chose the domain. Without `sites:write`, it must therefore pass the rules for customers' domains.
     const owner = { ...actor, grants: new Map([[objectName('account', id), new Set<Scope>(['sites:write'])]]) };
-    const site = this.sites.creation(owner, { spec: { domains: [read.domain], account: id } }, { dryRun });
+    const input = { spec: { domains: [domain], account: id } };
     const work = async (tx: EntityManager): Promise<Changed<FilledOrder>> => {
+      const claim = await DomainClaim.examine(tx, { kind: 'sale', accountId: id, siteId: null }, [domain]);
+      const site = this.sites.creation(owner, input, { dryRun }, undefined, claim);
       await lockUntilCommit(tx, 'hosting');
       const present = await tx.findOneBy(AccountEntity, { name });
-      if (present !== null) return findFilled(tx, present, externalId, read.domain);
+      if (present !== null) return findFilled(tx, present, externalId, domain);
+      const released = order.takesOverDomain === true ? (await releaseDomain(tx, domain)).advice : [];
       const { subject, after, object } = await pointAtOrder(account.work(tx), (at) => at.replace('/spec', ''));
       const addedUser = await pointAtOrder(user.work(tx), () => (order.login === undefined ? '/name' : '/login'));
       const addedSite = await pointAtOrder(site.work(tx), () => '/domain');
-      const { site: first, advice } = addedSite.object;
+      const [first, advice] = [addedSite.object.site, [...released, ...addedSite.object.advice]];
       return {
         subject,
         before: null,

@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsString, Matches, MaxLength } from 'class-validator';
+import { IsBoolean, IsString, Matches, MaxLength } from 'class-validator';
 import { NewPassword } from '../../access/authentication/password.js';
 import { IsLine, IsName, Name, Optional } from '../../platform/http/bodies/text.js';
 import { EMAIL, EMAIL_MAX_LENGTH, EXTERNAL_ID_MAX_LENGTH, NOT_AN_EMAIL } from '../account.dto.js';
@@ -20,6 +20,12 @@ export class AccountOrder {
   @IsString()
   @MaxLength(2000)
   domain!: string;
+
+  /** Takes the domain and all names in it from the sites that have them. This needs the scope `sites:write`. */
+  @ApiPropertyOptional()
+  @Optional()
+  @IsBoolean()
+  takesOverDomain?: boolean;
 
   @ApiPropertyOptional({ example: 'ada@acme.example' })
   @Optional()

@@ -13,6 +13,7 @@ const SHARED = {
   quotaFiles: 'file limit',
   virtualIp: 'virtual IP',
   allowsShell: 'shell access',
+  allowsDirectSmtp: 'access to port 25',
 } as const;
 type Shared = keyof typeof SHARED;
 

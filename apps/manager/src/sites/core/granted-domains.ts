@@ -3,36 +3,53 @@ import { servedNames, shownDomain } from '#libs/sites';
 import type { EntityManager } from 'typeorm';
 import { type Actor, mayDo } from '../../platform/actor/actor.js';
 import { objectName } from '../../platform/actor/granted-object.js';
-import { rowsOf } from '../../platform/database/rows-of.js';
 import { readClusterNames } from './cluster-names.js';
+import type { DomainClaim } from './domain-claim.js';
 import { ASK_AN_OPERATOR, isStoppedByOperator } from './granted-change.js';
+import { type HeldDomain, isAtOrBelow, keyOf, readHeldDomains, withoutWildcard } from './held-domains.js';
 import { publicSuffixes, withParents } from './public-suffixes.js';
 import type { SiteEntity } from '../model/site.entity.js';
+import type { DomainOrigin } from '../model/site.js';
 
 /** A domain of some site, without `*.`, or a host name of the cluster. */
 interface Claim {
   readonly name: string;
   /** The site's id and the domain as it is stored. */
   readonly key: string;
+  /** Null for a name of the cluster. */
+  readonly held: HeldDomain | null;
   /** True if the actor may manage the site that has this domain. */
   readonly isOwn: boolean;
   readonly isArchived: boolean;
   readonly isOfCluster: boolean;
 }
 
-const withoutWildcard = (domain: string): string => domain.replace(/^\*\./, '');
-const isAtOrBelow = (name: string, parent: string): boolean => name === parent || name.endsWith(`.${parent}`);
-
-/** Refuses new domains with which the holder of a grant would get visitors that are meant for somebody else. */
-export async function assertMayAddDomains(tx: EntityManager, actor: Actor, added: readonly string[]): Promise<void> {
-  if (actor.scopes.has('sites:write') || added.length === 0) return;
-  const claims = await readClaims(tx, actor, added);
+/**
+ * Refuses new domains with which the holder of a grant would get visitors that are meant for somebody else. Returns
+ * those of them that are unproven.
+ */
+export async function admitDomains(
+  tx: EntityManager,
+  actor: Actor,
+  added: readonly string[],
+  claim: DomainClaim,
+): Promise<SiteEntity['unprovenDomains']> {
+  if (actor.scopes.has('sites:write') || added.length === 0) return {};
+  const claims = (await readClaims(tx, actor, added)).filter(({ held }) => held === null || !claim.isYielding(held));
+  const unproven: Record<string, DomainOrigin> = {};
   for (const domain of added) {
     const name = withoutWildcard(domain);
     if (publicSuffixes().isShared(name)) throw refusal('add', domain, `${shownDomain(name)} is a public suffix`);
-    const rival = claims.find((claim) => claim.isOfCluster && serves(domain, claim.name)) ?? findRival(name, claims);
-    if (rival !== undefined) throw refusal('add', domain, describeRival(actor, rival));
+    const isBelowProven = claims.some((one) => one.isOwn && one.held?.origin === null && isAtOrBelow(name, one.name));
+    const isProven = isBelowProven || claim.proven.has(domain);
+    const rival =
+      claims.find((one) => one.isOfCluster && serves(domain, one.name)) ??
+      findRival(name, claims) ??
+      claims.find((one) => !isProven && !one.isOwn && name !== domain && isAtOrBelow(one.name, name));
+    if (rival !== undefined) throw refusal('add', domain, describeRival(actor, rival), claim.hint);
+    if (!isProven) unproven[domain] = claim.claimant.kind === 'sale' ? 'order' : 'customer';
   }
+  return unproven;
 }
 
 /**
@@ -98,29 +115,20 @@ function findRival(name: string, claims: readonly Claim[]): Claim | undefined {
   return rivals.find(({ isOfCluster }) => isOfCluster) ?? rivals[0];
 }
 
-/**
- * Reads the existing domains that could conflict with these domains. Archived sites count too, because their DNS
- * records may still point to the cluster and the sites can be restored.
- */
+/** Reads the existing names that could conflict with these domains. */
 async function readClaims(tx: EntityManager, actor: Actor, domains: readonly string[]): Promise<Claim[]> {
-  const registered = [...new Set(domains.map((domain) => publicSuffixes().registeredDomain(withoutWildcard(domain))))];
-  const rows = await rowsOf<Pick<SiteEntity, 'id' | 'state' | 'stoppedByGrant'> & { domain: string }>(
-    tx,
-    `SELECT id, state, stopped_by_grant AS "stoppedByGrant", domain FROM site, unnest(domains) domain
-     WHERE EXISTS (SELECT FROM unnest($1::text[]) suffix WHERE right('.' || domain, length(suffix) + 1) = '.' || suffix)
-     ORDER BY domain`,
-    [registered],
-  );
-  const ofSites = rows.map((site) => ({
-    name: withoutWildcard(site.domain),
-    key: `${site.id} ${site.domain}`,
-    isOwn: mayDo(actor, 'sites:write', objectName('site', site.id)) && !isStoppedByOperator(site),
-    isArchived: site.state === 'archived',
+  const ofSites = (await readHeldDomains(tx, domains)).map((held) => ({
+    name: withoutWildcard(held.domain),
+    key: keyOf(held),
+    held,
+    isOwn: mayDo(actor, 'sites:write', objectName('site', held.siteId)) && !isStoppedByOperator(held),
+    isArchived: held.state === 'archived',
     isOfCluster: false,
   }));
   const ofCluster = (await readClusterNames(tx)).map((name) => ({
     name,
     key: `cluster ${name}`,
+    held: null,
     isOwn: false,
     isArchived: false,
     isOfCluster: true,
@@ -131,9 +139,5 @@ async function readClaims(tx: EntityManager, actor: Actor, domains: readonly str
 const describeRival = ({ role }: Actor, { name, isOfCluster }: Claim): string =>
   `${isOfCluster ? 'the cluster itself' : 'another site'} uses ${role === 'customer' ? 'a related domain' : shownDomain(name)}`;
 
-const refusal = (verb: string, domain: string, reason: string): DomainError =>
-  new DomainError(
-    'forbidden',
-    `Only an operator can ${verb} ${shownDomain(domain)}, because ${reason}.`,
-    ASK_AN_OPERATOR,
-  );
+const refusal = (verb: string, domain: string, reason: string, hint: string = ASK_AN_OPERATOR.hint): DomainError =>
+  new DomainError('forbidden', `Only an operator can ${verb} ${shownDomain(domain)}, because ${reason}.`, { hint });

@@ -27,8 +27,13 @@ export function OrderDialog({ onClose }: { onClose: () => void }): ReactElement 
   const trackOperation = useTrackOperation();
   const { addTitle } = texts.kinds.of(kind);
   const body = { name: name.trim(), domain, email: email.trim(), password, ...(plan === '' ? {} : { plan }) };
-  const send = ({ dryRun }: Attempt) =>
-    answerOf(api.POST('/api/v1/account-orders', { params: { query: { dryRun } }, body }));
+  const send = ({ dryRun, over }: Attempt) =>
+    answerOf(
+      api.POST('/api/v1/account-orders', {
+        params: { query: { dryRun } },
+        body: { ...body, takesOverDomain: over !== null },
+      }),
+    );
   if (isCreated) {
     const secrets = { [t.login]: body.name, [t.password]: password };
     return <SecretDialog title={addTitle} why={t.passwordWhy} secrets={secrets} onClose={onClose} />;
@@ -40,6 +45,12 @@ export function OrderDialog({ onClose }: { onClose: () => void }): ReactElement 
       isFit={body.name !== '' && domain.trim() !== ''}
       send={send}
       trial={send}
+      insist={{
+        codes: ['name-taken'],
+        text: t.takeOver,
+        only: ({ faults }) =>
+          faults.some(({ pointer, message }) => pointer === '/domain' && message.startsWith('overlaps')),
+      }}
       staysOpen
       onDone={({ operation, changed }) => {
         trackOperation(operation);
