@@ -55,6 +55,7 @@ export class OutageMode {
       spool,
       links: links.all,
       router: () => now().router,
+      blocked: () => now().blocked,
       findOutlet: (linkId) => links.all.get(linkId)?.outlet ?? this.peers.findOutlet(linkId),
       isActive: () => journal.isDown && !this.isStopping,
     });

@@ -17,6 +17,12 @@ export const mailLoginText = z
   .max(MAIL_LOGIN_LENGTH)
   .regex(/^[ -~]*$/, 'must be printable ASCII');
 
+/**
+ * The name that app servers ask the mail service for (SNI). Its certificate is never renewed, so mail keeps flowing
+ * while a node has an outdated document.
+ */
+export const SITES_SERVER_NAME = 'sites.directorate.invalid';
+
 /** The SMTP server through which sites send mail. */
 export const servedMailRelay = z.object({
   host: mailRelayHost,
@@ -27,6 +33,11 @@ export const servedMailRelay = z.object({
   sender: mailSender,
   /** Set if the relay is the cluster's own mail service, whose certificate may be self-signed. */
   ownHostName: mailRelayHost.optional(),
+  /** The fingerprint of the certificate that the mail service has for `SITES_SERVER_NAME`. Known to agents since 0.5. */
+  certificateSha256: z
+    .string()
+    .regex(/^[0-9A-F]{2}(:[0-9A-F]{2}){31}$/)
+    .optional(),
 });
 
 export type ServedMailRelay = z.infer<typeof servedMailRelay>;

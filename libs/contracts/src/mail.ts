@@ -1,5 +1,10 @@
 import { z } from 'zod';
-import { MAIL_DOMAINS_PER_SITE, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE } from '#libs/kinds';
+import {
+  MAIL_DOMAINS_PER_SITE,
+  MAIL_FORWARDERS_PER_SITE,
+  MAILBOX_GENERATION_MAX,
+  MAILBOXES_PER_SITE,
+} from '#libs/kinds';
 import { servedMailRelay } from './mail-relay.js';
 import { siteImport } from './site-import.js';
 import { directoryName, siteUid } from './storage.js';
@@ -54,6 +59,12 @@ export const replyText = z
 export const FOREIGN_MAIL_HASH =
   /^(\$1\$[\w./]{1,8}\$[\w./]{22}|\$[56]\$(rounds=\d{4,5}\$)?[\w./]{1,16}\$[\w./]{43,86}|\$2[aby]\$(0[4-9]|1[0-2])\$[\w./]{53})$/;
 
+/** No password has this hash. A suspended mailbox gets it, which works with the agents of every release. */
+export const NO_LOGIN_HASH = `$6$suspended$${'.'.repeat(86)}`;
+
+/** Each new mailbox at an address is the next generation of that address, with messages and contacts of its own. */
+export const mailboxGeneration = z.int().min(1).max(MAILBOX_GENERATION_MAX);
+
 const pem = z.string().max(65_536);
 /** The manager stores it encrypted. By the time that a node gets it, it is a word without colons. */
 const secretWord = z.string().max(1000);
@@ -75,6 +86,8 @@ const servedMailbox = z.object({
   /** The out-of-office reply. An empty subject answers with that of the message. */
   reply: z.object({ subject: line(200), text: replyText }).nullable(),
   layout: z.enum(MAILBOX_LAYOUTS).optional(),
+  /** Missing for the first. Known to agents since 0.5. */
+  generation: mailboxGeneration.optional(),
 });
 
 const servedForwarder = z.object({
@@ -115,6 +128,8 @@ export const mailSection = z.object({
   contact: mailDestination.optional(),
   /** The keys of the host name: one, or two while it is being replaced. Known to agents since 0.4. */
   dkimKeys: z.array(servedDkimKey).max(2).optional(),
+  /** Whether the spam filter uses the lists and maps of rspamd.com. Known to agents since 0.5. */
+  usesRspamdServices: z.boolean().optional(),
   /** The store that has the queue. */
   store: z.object({ name: directoryName, isOutside: z.boolean() }),
   /** The id of `MAIL_QUEUE_OWNER`, which no site has. */
@@ -122,9 +137,13 @@ export const mailSection = z.object({
   /** True while the queue has not been recovered, so that the service must not start. Known to agents since 0.4. */
   isOnHold: z.boolean().optional(),
   certificate: z.object({ certificatePem: pem, keyPem: pem }),
+  /** The certificate that the app servers have pinned. Known to agents since 0.5. */
+  sitesCertificate: z.object({ certificatePem: pem, keyPem: pem }).optional(),
   sitesPassword: secretWord,
   /** Wrong passwords never block these addresses, because all sites share them. */
   appServerAddresses: z.array(z.ipv4()).max(16_384),
+  /** Replaces `sitesPassword` for logins, but not as the key of SRS. Known to agents since 0.5. */
+  rotatedSitesPassword: secretWord.optional(),
   /** If set, all mail to other servers goes through this relay. */
   relay: servedMailRelay.nullable(),
   domains: z.array(servedMailDomain).max(100_000),
@@ -212,6 +231,8 @@ export const cpanelMailImport = z.strictObject({
   source: siteImport.shape.source,
   siteId: id,
   addresses: z.array(mailboxAddress).max(MAILBOXES_PER_SITE),
+  /** Of the mailboxes that are not the first at their address. Known to agents since 0.5. */
+  generations: z.record(mailboxAddress, mailboxGeneration).optional(),
 });
 
 export type ServedDkimKey = z.infer<typeof servedDkimKey>;

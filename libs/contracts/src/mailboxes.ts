@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MAIL_ANSWER_MAX, mailboxAddress, MAILBOXES_PER_SITE } from './mail.js';
+import { MAIL_ANSWER_MAX, mailboxAddress, MAILBOXES_PER_SITE, mailboxGeneration } from './mail.js';
 import { id, instant, line, port } from './values.js';
 
 /** From this share of its quota on, a mailbox counts as almost full. */
@@ -15,10 +15,22 @@ export const mailboxUsageQuestion = z.strictObject({ siteId: id });
 export const mailboxUsageAnswer = z.object({
   /** Deleted mailboxes are included while their messages are still there. */
   mailboxes: z
-    .array(z.object({ address: mailboxAddress, usedBytes: z.int().min(0), messageCount: z.int().min(0) }))
+    .array(
+      z.object({
+        address: mailboxAddress,
+        generation: mailboxGeneration.optional(),
+        usedBytes: z.int().min(0),
+        messageCount: z.int().min(0),
+      }),
+    )
     .max(2 * MAILBOXES_PER_SITE),
 });
-export const mailboxErasure = z.strictObject({ siteId: id, address: mailboxAddress });
+/** Without `generation`, which agents know since 0.5, all generations of the address are erased. */
+export const mailboxErasure = z.strictObject({
+  siteId: id,
+  address: mailboxAddress,
+  generation: mailboxGeneration.optional(),
+});
 
 export const IMAP_ENCRYPTIONS = ['tls', 'starttls'] as const;
 export const imapHost = z

@@ -1,3 +1,4 @@
 export const MAIL_DOMAINS_PER_SITE = 50;
 export const MAILBOXES_PER_SITE = 500;
 export const MAIL_FORWARDERS_PER_SITE = 500;
+export const MAILBOX_GENERATION_MAX = 1_000_000;

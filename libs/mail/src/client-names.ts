@@ -1,3 +1,4 @@
+import { SITES_SERVER_NAME } from '#libs/contracts';
 import type { TypedRecord } from '#libs/dns';
 import type { MailPlan } from './mail-plan.js';
 import type { MailPaths } from './places.js';
@@ -7,12 +8,14 @@ export const clientNameOf = (domain: string): string => `mail.${domain}`;
 
 /** Lists the certificates that the servers choose from by the name that a client asks for (SNI). */
 export const listClientCertificates = (
-  { domains }: MailPlan,
+  { service, domains }: MailPlan,
   paths: MailPaths,
 ): { name: string; path: string; text: string }[] =>
-  domains.flatMap(({ domain, certificate }) => {
+  [
+    { name: SITES_SERVER_NAME, certificate: service.sitesCertificate },
+    ...domains.map(({ domain, certificate }) => ({ name: clientNameOf(domain), certificate })),
+  ].flatMap(({ name, certificate }) => {
     if (certificate === undefined) return [];
-    const name = clientNameOf(domain);
     const text = `${certificate.keyPem.trim()}\n${certificate.certificatePem.trim()}\n`;
     return { name, path: `${paths.dovecot}/${name}.pem`, text };
   });

@@ -36,7 +36,7 @@ passdb_fields {
 }
 `;
   return {
-    'sites-password': `${SITES_LOGIN}:{PLAIN}${service.sitesPassword}\n`,
+    'sites-password': `${SITES_LOGIN}:{PLAIN}${service.rotatedSitesPassword ?? service.sitesPassword}\n`,
     'mailbox-passwords': lines.join(''),
     ...(version === '2.3' && { 'mailbox-passwords.conf': lookup }),
   };
@@ -57,10 +57,10 @@ export function renderUsers({ mailboxes, routes }: MailPlan, version: DovecotVer
 }
 
 function renderUser(name: string, mailbox: PlannedMailbox, version: DovecotVersion): string {
-  const { address, site, quotaMegabytes, layout = 'dots' } = mailbox;
+  const { address, site, quotaMegabytes, generation, layout = 'dots' } = mailbox;
   const settings = [...listFolderSettings(layout, quotaMegabytes, version), ...(site.isOnHold ? ['tempfail=yes'] : [])];
   const fields = settings.map((setting) => `userdb_${setting}`).join(' ');
-  return renderLine(name, `:${site.uid}:${site.uid}::${mailboxHomeOf(site.directory, address)}::${fields}`);
+  return renderLine(name, `:${site.uid}:${site.uid}::${mailboxHomeOf(site.directory, address, generation)}::${fields}`);
 }
 
 /** Strings in Sieve may have line breaks, and only these two characters need an escape (RFC 5228 section 2.4.2). */

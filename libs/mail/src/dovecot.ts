@@ -5,6 +5,7 @@ import { type DovecotVersion, FOLDER_ESCAPE, renderNamespaces } from './dovecot-
 import { type NodeSize, renderProcesses } from './dovecot-processes.js';
 import { listListenAddresses, type MailPlan } from './mail-plan.js';
 import type { MailPaths } from './places.js';
+import { deriveWebmailPrefix } from './webmail-login.js';
 
 /** What the configuration depends on besides the plan. */
 export interface DovecotHost extends NodeSize {
@@ -20,11 +21,13 @@ const GRACE = `${MESSAGE_MAX_MEGABYTES}M`;
 /** These settings have the same names in both versions, but 2.3 wants them in the block `plugin`. */
 const QUOTA_ANSWERS = `quota_status_success = DUNNO
 quota_status_nouser = DUNNO
-quota_status_overquota = 552 5.2.2 The mailbox is full`;
+quota_status_overquota = 452 4.2.2 The mailbox is full`;
 
 /** `auth_verbose_passwords` would also log the marks of right passwords, because they miss the list of blocked addresses. */
 const MARK_COMMENT = `# Only failed logins get here. They are logged as the unknown user NAME/MARK, where the mark is 16 bits of the
 # password's hash. That is enough for the agent to recognize a repeated password, and too little to reveal it.`;
+
+const WEBMAIL_COMMENT = `# Webmail's prefix is removed only after the blocks were checked. It limits the wrong passwords of its clients itself.`;
 
 const listenFor = (path: string): string => `unix_listener ${path} {
     user = ${MAIL_QUEUE_OWNER}
@@ -38,10 +41,11 @@ const renderCertificate = (path: string, version: DovecotVersion): string =>
 
 export function renderDovecot(plan: MailPlan, paths: MailPaths, host: DovecotHost, sendmail: string): string {
   const [{ service }, { version }] = [plan, host];
+  const prefix = deriveWebmailPrefix(service.sitesPassword);
   const clientNames = listClientCertificates(plan, paths).map(
     ({ name, path }) => `local_name ${name} {\n${renderCertificate(path, version)}\n}\n`,
   );
-  return `${version === '2.3' ? renderFor23(paths) : renderFor24(paths)}
+  return `${version === '2.3' ? renderFor23(paths, prefix) : renderFor24(paths, prefix)}
 ${renderCertificate(paths.certificate, version)}
 base_dir = ${paths.dovecotRun}
 state_dir = ${paths.dovecotRun}/state
@@ -98,7 +102,10 @@ service quota-status {
 ${clientNames.join('')}`;
 }
 
-const renderFor23 = (paths: MailPaths): string => `# Written by directorate-agent; what is changed here is overwritten.
+const renderFor23 = (
+  paths: MailPaths,
+  webmailPrefix: string,
+): string => `# Written by directorate-agent; what is changed here is overwritten.
 mail_location = maildir:~/Maildir
 # Imported messages can be compressed.
 mail_plugins = quota listescape zlib
@@ -121,6 +128,12 @@ passdb {
   deny = yes
   auth_verbose = no
 }
+${WEBMAIL_COMMENT}
+passdb {
+  driver = static
+  username_filter = ${webmailPrefix}*
+  args = user=%${webmailPrefix.length}.0u noauthenticate=yes
+}
 passdb {
   driver = passwd-file
   args = ${paths.dovecot}/sites-password
@@ -136,7 +149,7 @@ passdb {
 ${MARK_COMMENT}
 passdb {
   driver = static
-  args = user=%u/%4Mw noauthenticate=yes
+  args = user=%{original_user}/%4Mw noauthenticate=yes
 }
 passdb {
   driver = passwd-file
@@ -155,7 +168,7 @@ ${QUOTA_ANSWERS}
 sieve = file:${paths.sieve}/%u.sieve;bindir=~/sieve
 }`;
 
-const renderFor24 = (paths: MailPaths): string => `dovecot_config_version = 2.4.0
+const renderFor24 = (paths: MailPaths, webmailPrefix: string): string => `dovecot_config_version = 2.4.0
 dovecot_storage_version = 2.4.0
 # Written by directorate-agent; what is changed here is overwritten.
 # Imported mailboxes can have MD5 hashes.
@@ -185,6 +198,15 @@ passdb blocked-for-mailbox {
   deny = yes
   auth_verbose = no
 }
+${WEBMAIL_COMMENT}
+passdb webmail {
+  driver = static
+  username_filter = ${webmailPrefix}*
+  fields {
+    user = %{user | substr(${webmailPrefix.length})}
+    noauthenticate = yes
+  }
+}
 passdb sites {
   driver = passwd-file
   passwd_file_path = ${paths.dovecot}/sites-password
@@ -201,7 +223,7 @@ ${MARK_COMMENT}
 passdb mark {
   driver = static
   fields {
-    user = %{user}/%{password | md5 | substr(0, 2)}
+    user = %{original_user}/%{password | md5 | substr(0, 2)}
     noauthenticate = yes
   }
 }

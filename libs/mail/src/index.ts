@@ -8,7 +8,14 @@ export { type DovecotVersion, toFolderDirectory } from './dovecot-folders.js';
 export { imapSessionLimitOf, type NodeSize } from './dovecot-processes.js';
 export { PUBLIC_CA_FILE, renderImapClient, splitImapFolder } from './imap-client.js';
 export { type MailFile, type MailProgram, renderMailFiles } from './mail-files.js';
-export { listListenAddresses, type MailPlan, type MailSite, planMail, planRoutes } from './mail-plan.js';
+export {
+  listListenAddresses,
+  type MailPlan,
+  type MailSite,
+  planMail,
+  mayForward,
+  planHeldRoutes,
+} from './mail-plan.js';
 export {
   DKIM_SELECTOR,
   type MailPlaces,
@@ -22,3 +29,4 @@ export { listMailNeeds, POSTFIX_MASTER } from './packages.js';
 export { MessageTrace, readQueueLine } from './postfix-output.js';
 export { checkMailDomain, checkMailHost, findUnpublishedKey } from './check/check-delivery.js';
 export { DELIVERY_STATES, DELIVERY_TOPICS, type DeliveryFinding, type SendingHost } from './check/findings.js';
+export { deriveWebmailPrefix } from './webmail-login.js';

@@ -34,7 +34,7 @@ export function renderMailFiles(plan: MailPlan, places: MailPlaces, host: Doveco
   for (const [name, text] of Object.entries(renderPasswordFiles(plan, paths.dovecot, host.version)))
     add(`${paths.dovecot}/${name}`, text, 'dovecot');
   for (const [name, text] of renderRspamdEntries(plan, paths)) add(`${paths.rspamd}/${name}`, text, 'rspamd');
-  for (const [name, text] of Object.entries(renderRspamdFiles(paths)))
+  for (const [name, text] of Object.entries(renderRspamdFiles(paths, plan.service.usesRspamdServices === true)))
     add(`${paths.rspamd}/${name}`, text, 'rspamd', 'rspamd');
   for (const [name, text] of Object.entries(renderPostfixFiles(plan, paths)))
     add(`${paths.postfix}/${name}`, text, 'postfix', 'postfix');

@@ -36,13 +36,17 @@ export interface MailPlan {
   readonly mailboxes: readonly PlannedMailbox[];
   /** The destinations of each address for which mail is accepted. */
   readonly routes: ReadonlyMap<string, readonly string[]>;
+  /** The forwarders that lead nowhere until a site may send again. Their senders are asked to try again later. */
+  readonly heldAddresses: readonly string[];
+  /** The domains that accept mail, but whose site this node does not know at the moment. */
+  readonly heldDomains: readonly string[];
 }
 
 /** A longer chain of forwarders counts as leading nowhere. */
 const CHAIN_MAX = 10;
 const TEST_QUOTA_MEGABYTES = 1;
 
-/** Combines the mail domains with the state of their sites. A domain whose site is unknown is left out. */
+/** Combines the mail domains with the state of their sites.  */
 export function planMail({ domains: all, ...service }: MailSection, sites: ReadonlyMap<string, MailSite>): MailPlan {
   const placed = all.flatMap((domain) => {
     const site = sites.get(domain.siteId);
@@ -62,16 +66,36 @@ export function planMail({ domains: all, ...service }: MailSection, sites: Reado
   const accepting = domains.filter(({ acceptsMail }) => acceptsMail);
   const local = new Set(accepting.map(({ domain }) => domain));
   const receiving = mailboxes.map(({ address }) => address).filter((address) => local.has(domainOf(address)));
-  const forwarders = accepting.flatMap(({ site, forwarders: own }) =>
-    // Forwarding to other servers is a way of sending.
-    site.isSuspended
-      ? own.map((one) => ({ ...one, destinations: one.destinations.filter((to) => local.has(domainOf(to))) }))
-      : own,
-  );
+  const forwarders = accepting.flatMap(({ forwarders: own }) => own);
   const taken = new Set([...receiving, ...forwarders.map(({ address }) => address)]);
-  const withRoles = [...forwarders, ...listRoleForwarders(service, local, taken)];
-  const routes = planRoutes(new Set([...local, service.hostName]), receiving, withRoles);
-  return { service, domains, mailboxes, routes };
+  const stopped = new Set(accepting.filter(({ site }) => !mayForward(site)).map(({ domain }) => domain));
+  const routing = planHeldRoutes(new Set([...local, service.hostName]), stopped, receiving, [
+    ...forwarders,
+    ...listRoleForwarders(service, local, taken),
+  ]);
+  const heldDomains = all.filter(({ acceptsMail, domain }) => acceptsMail && !local.has(domain));
+  return { service, domains, mailboxes, ...routing, heldDomains: heldDomains.map(({ domain }) => domain) };
+}
+
+/** Forwarding to other servers is a way of sending. */
+export const mayForward = (site: Pick<MailSite, 'isSuspended' | 'recipientsPerHour'>): boolean =>
+  !site.isSuspended && site.recipientsPerHour > 0;
+
+/** Plans the routes without the outside destinations of the stopped domains, and lists the forwarders that this ends. */
+export function planHeldRoutes(
+  localDomains: ReadonlySet<string>,
+  stoppedDomains: ReadonlySet<string>,
+  mailboxes: readonly string[],
+  forwarders: readonly ServedForwarder[],
+): Pick<MailPlan, 'routes' | 'heldAddresses'> {
+  const usual = planRoutes(localDomains, mailboxes, forwarders);
+  if (stoppedDomains.size === 0) return { routes: usual, heldAddresses: [] };
+  const staysHere = (destination: string): boolean => localDomains.has(domainOf(destination));
+  const narrowed = forwarders.map((one) =>
+    stoppedDomains.has(domainOf(one.address)) ? { ...one, destinations: one.destinations.filter(staysHere) } : one,
+  );
+  const routes = planRoutes(localDomains, mailboxes, narrowed, new Set(usual.keys()));
+  return { routes, heldAddresses: [...usual.keys()].filter((address) => !routes.has(address)) };
 }
 
 /**
@@ -124,18 +148,22 @@ function indexAliases(domains: readonly ServedMailDomain[]): Map<string, string[
 
 /**
  * Leaves out the destinations in local domains that do not exist, and the forwarders that then lead nowhere. Postfix
- * would accept such mail and bounce it later. A mailbox that also has a forwarder keeps a copy.
+ * would accept such mail and bounce it later. A mailbox that also has a forwarder keeps a copy. No catch-all stands in
+ * for the addresses in `withoutCatchAll`.
  */
 export function planRoutes(
   localDomains: ReadonlySet<string>,
   mailboxes: readonly string[],
   forwarders: readonly ServedForwarder[],
+  withoutCatchAll: ReadonlySet<string> = new Set(),
 ): Map<string, readonly string[]> {
   const own = new Set(mailboxes);
   const routes = new Map<string, readonly string[]>(mailboxes.map((address) => [address, [address]]));
-  const isReachable = (address: string): boolean =>
-    !localDomains.has(domainOf(address)) ||
-    [address.replace(/\+[^@]*/, ''), `${CATCH_ALL}@${domainOf(address)}`].some((one) => routes.has(one));
+  const isReachable = (address: string): boolean => {
+    const plain = address.replace(/\+[^@]*/, '');
+    if (!localDomains.has(domainOf(address)) || routes.has(plain)) return true;
+    return !withoutCatchAll.has(plain) && routes.has(`${CATCH_ALL}@${domainOf(address)}`);
+  };
   for (let round = 0, count = -1; round < CHAIN_MAX && routes.size > count; round += 1) {
     count = routes.size;
     for (const { address, destinations } of forwarders) {

@@ -24,7 +24,7 @@ export const QUEUE_DIRECTORIES = ['active', 'bounce', 'corrupt', 'defer', 'defer
 type PathName =
   | 'postfix' | 'spool' | 'postfixData' | 'postfixLog' | 'postfixCheck' | 'postfixPid'
   | 'dovecot' | 'dovecotConfig' | 'dovecotRun' | 'dovecotLog' | 'dovecotPid' | 'blockList' | 'sieve'
-  | 'rspamd' | 'rspamdData' | 'rspamdLog'
+  | 'rspamd' | 'rspamdData' | 'rspamdLog' | 'recipientCounts'
   | 'sockets' | 'authSocket' | 'lmtpSocket' | 'siteSockets' | 'quotaSocket' | 'milterSocket' | 'certificate' | 'logs'; // prettier-ignore
 export type MailPaths = Readonly<Record<PathName, string>>;
 
@@ -45,6 +45,7 @@ export const mailPathsOf = ({ run, data }: MailPlaces): MailPaths => ({
   rspamd: `${run}/rspamd`,
   rspamdData: `${data}/rspamd`,
   rspamdLog: `${data}/log/rspamd.log`,
+  recipientCounts: `${run}/recipient-counts`,
   sockets: `${run}/sockets`,
   authSocket: `${run}/sockets/auth`,
   lmtpSocket: `${run}/sockets/lmtp`,
@@ -55,6 +56,9 @@ export const mailPathsOf = ({ run, data }: MailPlaces): MailPaths => ({
   logs: `${data}/log`,
 });
 
-/** A mailbox is in its site's directory, so the site's quota, backup, move and removal include it. */
-export const mailboxHomeOf = (siteDirectory: string, address: string): string =>
-  `${siteDirectory}/mail/${domainOf(address)}/${localPartOf(address)}`;
+/**
+ * A mailbox is in its site's directory, so the site's quota, backup, move and removal include it. The later generations
+ * of an address are inside the directory of the first, beside its Maildir.
+ */
+export const mailboxHomeOf = (siteDirectory: string, address: string, generation = 1): string =>
+  `${siteDirectory}/mail/${domainOf(address)}/${localPartOf(address)}${generation === 1 ? '' : `/generation-${generation}`}`;

@@ -7,6 +7,7 @@ import {
   SITES_LOGIN,
   TEST_MAILBOX,
 } from '#libs/contracts';
+import { domainOf } from './addresses.js';
 import { listClientCertificates } from './client-names.js';
 import { toUnforwardedAddress } from './forwards.js';
 import { indexSenders, listListenAddresses, type MailPlan } from './mail-plan.js';
@@ -20,11 +21,13 @@ const EXPANSION_MAX = 50;
 export const renderPostfixFiles = (plan: MailPlan, paths: MailPaths): Record<string, string> => ({
   'main.cf': renderMain(plan, paths),
   'master.cf': renderMaster(listListenAddresses(plan.service)),
-  domains: renderTable(
-    plan.domains
+  domains: renderTable([
+    ...plan.domains
       .filter(({ acceptsMail }) => acceptsMail)
-      .map(({ domain, site }) => [domain, `lmtp:unix:${paths.siteSockets}/${site.name}`]),
-  ),
+      .map(({ domain, site }) => [domain, `lmtp:unix:${paths.siteSockets}/${site.name}`] as const),
+    ...plan.heldDomains.map((domain) => [domain, 'retry:4.3.0 The domain is unavailable at the moment'] as const),
+  ]),
+  'held-recipients': renderHeldRecipients(plan),
   'full-domains': renderTable(
     plan.domains
       .filter(({ acceptsMail, site }) => acceptsMail && site.isFull)
@@ -35,7 +38,7 @@ export const renderPostfixFiles = (plan: MailPlan, paths: MailPaths): Record<str
   'blocked-recipients': renderTable(
     plan.domains
       .flatMap(({ acceptsMail, blockedAddresses = [] }) => (acceptsMail ? blockedAddresses : []))
-      .filter((address) => !plan.routes.has(address))
+      .filter((address) => !plan.routes.has(address) && !plan.heldAddresses.includes(address))
       .map((address) => [address, '550 5.1.1 User unknown']),
   ),
   'client-names': renderTable(listClientCertificates(plan, paths).map(({ name, path }) => [name, path])),
@@ -61,6 +64,17 @@ function renderRoutes({ routes, mailboxes }: MailPlan): string {
   ]);
 }
 
+/** A domain as the key stands for its catch-all, so the other addresses of that domain are listed as exceptions. */
+function renderHeldRecipients({ routes, heldAddresses, heldDomains }: MailPlan): string {
+  const held = new Set([...heldAddresses.map((address) => address.replace(`${CATCH_ALL}@`, '')), ...heldDomains]);
+  return renderTable([
+    ...[...held].map((key) => [key, '450 4.2.1 The address is unavailable at the moment'] as const),
+    ...[...routes.keys()]
+      .filter((address) => held.has(domainOf(address)))
+      .map((address) => [address, 'DUNNO'] as const),
+  ]);
+}
+
 const relayHostOf = ({ host, port }: ServedMailRelay): string => `[${host}]:${port}`;
 
 const renderRelayLogin = (relay: ServedMailRelay | null): string =>
@@ -73,7 +87,9 @@ smtp_tls_security_level = ${relay.encryption === 'none' ? 'none' : 'secure'}
 smtp_tls_wrappermode = ${relay.encryption === 'tls' ? 'yes' : 'no'}
 smtp_sasl_auth_enable = ${relay.login === null ? 'no' : 'yes'}
 smtp_sasl_password_maps = texthash:${directory}/relay-login
-smtp_sasl_tls_security_options = noanonymous`;
+# Since Postfix 3.10, a sender's header "TLS-Required: no" would turn the check of the relay's certificate off.
+tls_required_enable = no
+smtp_sasl_tls_verified_security_options = noanonymous`;
 }
 
 function renderMain({ service: { hostName, address, relay } }: MailPlan, paths: MailPaths): string {
@@ -144,7 +160,7 @@ smtpd_relay_restrictions = reject_unauth_destination
 # If the quota of a mailbox cannot be read, its mail is accepted and waits in the queue.
 smtpd_policy_service_timeout = 3s
 smtpd_policy_service_default_action = DUNNO
-known_recipient = reject_non_fqdn_recipient, reject_unlisted_recipient, check_recipient_access texthash:${directory}/blocked-recipients, check_recipient_access texthash:${directory}/full-domains, check_policy_service unix:${paths.quotaSocket}
+known_recipient = reject_non_fqdn_recipient, check_recipient_access texthash:${directory}/blocked-recipients, check_recipient_access texthash:${directory}/held-recipients, reject_unlisted_recipient, check_recipient_access texthash:${directory}/full-domains, check_policy_service unix:${paths.quotaSocket}
 # A domain in a table does not stand for its subdomains.
 parent_domain_matches_subdomains =
 smtpd_recipient_restrictions = check_recipient_access regexp:{{/^${TEST_MAILBOX}[@+]/ 550 5.1.1 User unknown}}, $known_recipient

@@ -130,9 +130,9 @@ describe('mail in the panel', () => {
     const awaitCommand = (type: string, payload: object) =>
       expect.poll(() => nodes[0].commands.at(-1), { timeout: PATIENCE_MS }).toMatchObject({ type, payload });
     await button('Show the sizes').click();
-    await button('Erase the messages of gone@shop.example').waitFor();
+    await button('Erase the messages of gone@shop.example, generation 1').waitFor();
     await expectFit(page, 'stored-mail');
-    await button('Erase the messages of gone@shop.example').click();
+    await button('Erase the messages of gone@shop.example, generation 1').click();
     await dialog().getByRole('button', { name: 'Erase' }).click();
     await awaitCommand('mail.erase-mailbox', { address: 'gone@shop.example' });
     await button('Fetch from another server').click();

@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -116,6 +117,27 @@ describe('the mail service', () => {
     expect(faultOf(await admin.post('/addresses', { spec: { address: SERVICE.address } }))).toContain(
       'mail service main',
     );
+  });
+
+  it('is pinned by the app servers once all its nodes can serve that certificate', async () => {
+    const readPin = () => three.document?.sections?.sites?.mailRelay?.certificateSha256;
+    const runRelease = async (agentVersion: string, usesRspamdServices: boolean) => {
+      for (const node of [one, two, three]) node.agentVersion = agentVersion;
+      await manager.query(`UPDATE machine SET facts = facts || '${JSON.stringify({ agentVersion })}'`);
+      await accepted(admin.patch(`/mail-services/${ids.service}`, { spec: { usesRspamdServices } }));
+    };
+    expect(readPin()).toBeUndefined();
+    await runRelease('0.5.0', true);
+    await expect
+      .poll(() => mailOn(one), PATIENT)
+      .toMatchObject({
+        usesRspamdServices: true,
+        sitesCertificate: { keyPem: expect.stringContaining('PRIVATE KEY') as unknown },
+      });
+    const { fingerprint256 } = new X509Certificate(mailOn(one)?.sitesCertificate?.certificatePem ?? '');
+    await expect.poll(readPin, PATIENT).toBe(fingerprint256);
+    await runRelease('0.3.0', false);
+    await expect.poll(readPin, PATIENT).toBeUndefined();
   });
 
   it('raises an alarm while no node serves it, and another for a long queue', async () => {
@@ -295,6 +317,8 @@ describe('the mail of a site', () => {
   });
 
   it('is imported from a cPanel backup, also a second time', async () => {
+    const hasMailboxes = () => one.document?.sections?.sites?.served.map((site) => site.hasMailboxes).slice(0, 2);
+    expect(hasMailboxes()).toEqual([true, undefined]);
     expect((await customer.post(`/sites/${ids.shop}/import/mail`, { source: 'cpmove-blog.tar.gz' })).status).toBe(403);
     expect(await cli('mail mailboxes import blog cpmove-blog.tar.gz')).toContain(
       'filters of blog.example were skipped',
@@ -309,10 +333,30 @@ describe('the mail of a site', () => {
       payload: { addresses: ['old@blog.example', 'locked@blog.example'] },
     });
     expect(await cli('mail mailboxes import blog cpmove-blog.tar.gz')).toContain('exists already');
+    await expect.poll(hasMailboxes, PATIENT).toEqual([true, true]);
+  });
+
+  it('stays hidden from the site after its last mailbox is deleted', async () => {
+    await cli('mail mailboxes remove shop ada@shop.example');
+    await expect.poll(() => mailOn(one)?.domains[0]?.mailboxes, PATIENT).toEqual([]);
+    expect(one.document?.sections?.sites?.served[0]?.hasMailboxes).toBe(true);
   });
 
   it('leaves the nodes when the site is deleted', async () => {
     await accepted(admin.call('delete', `/sites/${ids.blog}`, ANY));
     await expect.poll(() => mailOn(one)?.domains.map(({ domain }) => domain), PATIENT).toEqual(['shop.example']);
+  });
+});
+
+describe('the password with which the app servers send mail', () => {
+  it('is replaced when a node is removed, and the key of SRS is not', async () => {
+    const readLogin = () => two.document?.sections?.sites?.mailRelay?.login?.password;
+    const [known, srsKey] = [readLogin(), mailOn(one)?.sitesPassword];
+    const path = `/nodes/${three.machine.id}?force=true&confirm=node-3`;
+    expect((await admin.delete(path, { 'if-match': '*' })).status).toBe(202);
+    await expect.poll(() => mailOn(one)?.rotatedSitesPassword, PATIENT).toMatch(/^[0-9a-f]{64}$/);
+    await expect.poll(readLogin, PATIENT).toBe(mailOn(one)?.rotatedSitesPassword);
+    expect(readLogin()).not.toBe(known);
+    expect(mailOn(one)?.sitesPassword).toBe(srsKey);
   });
 });

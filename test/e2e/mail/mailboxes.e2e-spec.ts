@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { imapFetch } from '#libs/contracts';
+import { imapFetch, NO_LOGIN_HASH } from '#libs/contracts';
 import { matchesPasswordHash } from '#libs/uploads';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
@@ -12,6 +12,8 @@ import { runCli } from '../redundancy/command-line.js';
 
 const PASSWORD = 'a password of the mailbox';
 const ONE_TIME = 'good for one login';
+const ANY = { 'if-match': '*' };
+const REUSED = { site: 'shop', name: 'reused@shop.example', spec: { password: PASSWORD } };
 const PATIENT = { timeout: 30_000 };
 let cluster: TestCluster;
 let admin: ApiClient;
@@ -103,12 +105,12 @@ describe('a mailbox', () => {
     expect(await readStatus()).toMatchObject({ state: 'degraded' });
   });
 
-  it('leaves its messages, which its owner can see and erase, and which a new one is warned of', async () => {
+  it('leaves its messages, which its owner can see and erase', async () => {
     const erase = (id: string) => owner.post(`/sites/${id}/stored-mail/erase`, { address: 'gone@shop.example' });
     expect((await addMailbox('gone')).body).not.toHaveProperty('hint');
     expect([(await erase(ids.shop)).status, (await erase(ids.blog)).status]).toEqual([409, 403]);
     await cli('mail mailboxes remove shop gone@shop.example');
-    expect(await cli('mail mailboxes usage shop')).toMatch(/^gone@shop.example +42 +3.*deleted$/m);
+    expect(await cli('mail mailboxes usage shop')).toMatch(/^gone@shop.example +1 +42 +3.*deleted$/m);
     await cli('mail mailboxes erase shop gone@shop.example');
     const payload = { siteId: ids.shop, address: 'gone@shop.example' };
     expect(node.commands.filter(({ type }) => type === 'mail.erase-mailbox')).toEqual([
@@ -121,7 +123,76 @@ describe('a mailbox', () => {
     await setImport('sent');
     expect((await erase(ids.shop)).text).toContain('is being imported');
     await setImport('acknowledged');
-    expect(await cli('mail mailboxes add shop gone@shop.example')).toContain('has its former messages');
+  });
+
+  it('starts empty at an address that was used before, until an undo or its owner brings the former data back', async () => {
+    const expectGeneration = (generation: number) =>
+      expect.poll(() => served('reused') && (served('reused')?.generation ?? 1), PATIENT).toBe(generation);
+    const undo = async ({ body }: { body: unknown }) =>
+      expect((await admin.post(`/revisions/${(body as { revision: number }).revision}/undo`, {})).status).toBe(202);
+    const removal = await admin.delete(`/mailboxes/${idOf(await addMailbox('reused'))}`, ANY);
+    expect(problemOf(await addMailbox('reused')).detail).toContain('too old');
+    for (const one of nodes) one.agentVersion = '0.5.0';
+    await expect.poll(async () => (await admin.post('/mailboxes?dryRun=true', REUSED)).status, PATIENT).toBe(200);
+
+    const second = await owner.post('/mailboxes', REUSED);
+    expect(second.body).toMatchObject({ hint: expect.stringContaining('starts empty') as string });
+    await expectGeneration(2);
+    await undo(second);
+    await undo(removal);
+    await expectGeneration(1);
+    await cli('mail mailboxes remove shop reused@shop.example');
+    await cli('mail mailboxes add shop reused@shop.example');
+    await cli('mail mailboxes update shop reused@shop.example --quota 1G');
+    await expectGeneration(3);
+    await cli('mail mailboxes update shop reused@shop.example --generation 5', 1);
+    await cli('mail mailboxes update shop reused@shop.example --generation 1');
+    await expectGeneration(1);
+
+    const erase = (generation: number) => owner.post(`/sites/${ids.shop}/stored-mail/erase`, { address: REUSED.name, generation }); // prettier-ignore
+    expect((await erase(1)).status).toBe(409);
+    await cli('mail mailboxes erase shop reused@shop.example --generation 2');
+    expect(node.commands.findLast(({ type }) => type === 'mail.erase-mailbox')?.payload).toMatchObject({
+      generation: 2,
+    });
+  });
+
+  it('can be suspended, and keeps its password', async () => {
+    const id = idOf(await addMailbox('absent'));
+    const login = { address: 'absent@shop.example', password: PASSWORD };
+    await cli('mail mailboxes update shop absent@shop.example --suspend');
+    await expect.poll(() => served('absent')?.passwordHash, PATIENT).toBe(NO_LOGIN_HASH);
+    expect((await changeOwn({ ...login, replyText: 'Write to my new address.' })).status).toBe(403);
+    expect((await admin.get(`/mailboxes/${id}`)).text).toContain('The mailbox is suspended');
+    await cli('mail mailboxes update shop absent@shop.example --resume');
+    await expect.poll(() => matchesPasswordHash(PASSWORD, served('absent')?.passwordHash ?? ''), PATIENT).toBe(true);
+  });
+
+  it('has forwarders that say what happens to their mail while the site is suspended', async () => {
+    const add = async (name: string, ...destinations: string[]) =>
+      idOf(
+        await admin.post('/mail-forwarders', { site: 'shop', name: `${name}@shop.example`, spec: { destinations } }),
+      );
+    const forwarders = [
+      await add('out', 'ada@far.example'),
+      await add('both', 'ada@far.example', 'absent@shop.example'),
+      await add('in', 'absent@shop.example'),
+    ];
+    await admin.patch(`/sites/${ids.shop}`, { spec: { state: 'suspended' } }, ANY);
+    const statuses = await Promise.all(
+      forwarders.map(async (id) => (await admin.get(`/mail-forwarders/${id}`)).body as unknown),
+    );
+    await admin.patch(`/sites/${ids.shop}`, { spec: { state: 'active' } }, ANY);
+    expect(statuses).toMatchObject([
+      { status: { state: 'down', reason: expect.stringContaining('try again later') as string } },
+      {
+        status: {
+          state: 'degraded',
+          reason: expect.stringContaining('Only its destinations in the cluster') as string,
+        },
+      },
+      { status: { state: 'up' } },
+    ]);
   });
 
   it('is reached at mail.DOMAIN', async () => {

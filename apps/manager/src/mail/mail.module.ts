@@ -30,6 +30,7 @@ import { OwnMailboxController } from './mailboxes/own-mailbox.controller.js';
 import { OwnMailboxes } from './mailboxes/own-mailbox.js';
 import { StoredMailController } from './mailboxes/stored-mail.controller.js';
 import { MailServiceEntity } from './model/mail-service.entity.js';
+import { readSitesWithMailboxes } from './model/mailbox-generations.js';
 import { MailDomains } from './objects/mail-domains.service.js';
 import { MailForwarders } from './objects/mail-forwarders.service.js';
 import { mailboxApi, mailDomainApi, mailForwarderApi } from './objects/mail-objects.dto.js';
@@ -106,6 +107,7 @@ export class SiteMailModule {
     view.contributeSections((tx, context, isPublished) => sections.read(tx, context, isPublished));
     view.contributeSteps(MAIL_STEPS);
     snapshots.contribute({ table: 'site_object', read: readSiteMailDomains });
+    snapshots.contribute({ table: 'site_object', read: readSitesWithMailboxes });
     roles.register((tx, context) => placements.readRoles(tx, context));
   }
 }

@@ -1,5 +1,6 @@
 import { execFileSync } from 'node:child_process';
-import { cp, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { type MailSection, mailSection, type ServedSite } from '#libs/contracts';
@@ -17,6 +18,25 @@ const ACCEPTED = /250 2\.0\.0 Ok: queued as/;
 const HOST_NAME = 'mail.hosting.example';
 const [BY_SHOP, BY_HOST] = ['directorate@shop.example', `directorate@${HOST_NAME}`];
 const SPAM = 'From: BANK\nContent-Type: text/html\n\n<a href="http://remote.example">http://bank.example</a>';
+/** Stands for a fault of rspamd that one message triggers. */
+const ENDLESS_RULE = `rspamd_config.ENDLESS = function(task)
+  if task:get_subject() ~= 'endless' then return end
+  io.open(rspamd_paths.DBDIR .. '/is-stuck', 'w'):close()
+  while true do end
+end`;
+const WRAPPER = 'Content-Type: message/rfc822\n\n';
+/** A relay that demands TLS and a login, and stores its mail in the directory that the argument names. */
+const RELAY = `
+import ssl, sys, threading
+from aiosmtpd import controller, handlers, smtp
+root = sys.argv[1]
+tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+tls.load_cert_chain(root + '/relay.pem')
+check = lambda *given: smtp.AuthResult(success=given[-1].password == b'secret')
+controller.Controller(handlers.Mailbox(root + '/remote'), hostname='0.0.0.0', port=587, ready_timeout=60, tls_context=tls,
+    authenticator=check, auth_required=True).start()
+threading.Event().wait()
+`;
 
 const passwordHash = await hashPassword(PASSWORD);
 const [key, otherKey] = await Promise.all([createDkimKey(), createDkimKey()]);
@@ -57,7 +77,7 @@ const domainOf = (site: ServedSite, domain: string, names: string[], forwarders:
   })),
 });
 const DOMAINS = [
-  domainOf(shop, 'shop.example', ['ada', 'boss', 'copy', 'away'], {
+  domainOf(shop, 'shop.example', ['ada', 'boss', 'copy', 'away', 'terse'], {
     sales: ['owner@remote.example'],
     chain: ['sales+chain@shop.example'],
     stale: ['unknown@remote.example'],
@@ -101,6 +121,7 @@ describe.runIf(process.getuid?.() === 0)('the mail that leaves the cluster', { t
   let rig: MailRig;
   let receiver: CheckingReceiver;
   let section: MailSection;
+  const queryLog = `${tmpdir()}/directorate-queries-${ulid()}`;
 
   const send = (from: string, to: string, subject: string, ...options: string[]) =>
     rig.world.runClient(['swaks', '-s', ADDRESSES.mail, '--helo', 'mx.remote.example', '-f', from, '-t', to, '--h-Subject', subject, '--suppress-data', ...options]); // prettier-ignore
@@ -132,17 +153,20 @@ describe.runIf(process.getuid?.() === 0)('the mail that leaves the cluster', { t
   };
 
   beforeAll(async () => {
-    rig = await MailRig.create(SITES, listDnsOptions());
+    rig = await MailRig.create(SITES, [...listDnsOptions(), '--log-queries', `--log-facility=${queryLog}`]);
     // The node sees this copy as /etc/rspamd. With it, rspamd starts in seconds, knows `example` as a suffix, and checks
     // SPF and DKIM although the sender has a private address.
     const settings = `/etc/netns/${rig.world.node}/rspamd`;
     await cp('/etc/rspamd', settings, { recursive: true });
+    // The node's trusted certificates, which a test replaces.
+    await cp('/etc/ssl/certs/ca-certificates.crt', `${settings}/../ssl/certs/ca-certificates.crt`);
     await mkdir(`${settings}/local.d`, { recursive: true });
     await writeFile(`${settings}/suffixes`, 'example\n');
     await writeFile(
       `${settings}/local.d/options.inc`,
       'disable_hyperscan = true; url_tld = "/etc/rspamd/suffixes"; check_local = true;',
     );
+    await writeFile(`${settings}/rspamd.local.lua`, ENDLESS_RULE);
     await writeFile(`${rig.root}/bank.key`, otherKey.privateKeyPem);
     await rig.world.stopReceiver();
     receiver = new CheckingReceiver(`${rig.root}/judged`);
@@ -156,6 +180,7 @@ describe.runIf(process.getuid?.() === 0)('the mail that leaves the cluster', { t
       store: { name: 'main', isOutside: false },
       queueUid: QUEUE_UID,
       certificate: await createSelfSigned({ commonName: HOST_NAME, now: new Date(), days: 2 }),
+      sitesCertificate: await createSelfSigned({ commonName: HOST_NAME, now: new Date(0), days: 2 }),
       sitesPassword: 'password-of-the-sites',
       appServerAddresses: [ADDRESSES.node],
       relay: null,
@@ -165,7 +190,7 @@ describe.runIf(process.getuid?.() === 0)('the mail that leaves the cluster', { t
     await rig.apply(section, SITES);
     await start();
   }, FIRST_START.timeout);
-  afterAll(() => rig.close());
+  afterAll(() => rig.close().then(() => rm(queryLog)));
 
   describe('from a mailbox', () => {
     it('passes SPF, DKIM and DMARC', async () => {
@@ -202,6 +227,23 @@ describe.runIf(process.getuid?.() === 0)('the mail that leaves the cluster', { t
       expect(await submit('boss@shop.example', six, 'too many')).toMatch(
         /554 5\.7\.1 boss@shop.example may send to 5 recipients per hour, and this message has 6/,
       );
+    });
+
+    it.each([
+      ['a space', ' '],
+      ['blank lines', ' \n\t\n\n '],
+      [
+        'long lines',
+        [998, 999, 1993, 70_000].flatMap((bytes) => ['.'.repeat(bytes), 'ü'.repeat(bytes / 2)]).join('\n'),
+      ],
+    ])('has valid signatures if its body is %s', async (_what, body) => {
+      const subject = ulid().toLowerCase();
+      const header = `From: terse@shop.example\nTo: a@remote.example\nSubject: ${subject}\nContent-Type: text/plain; charset=UTF-8`;
+      const data = await asData(`${header}\n\n${body}\n.`);
+      expect(await submit('terse@shop.example', 'a@remote.example', subject, ...data)).toMatch(ACCEPTED);
+      const message = await judge(subject);
+      expect(message?.signers).toEqual([BY_SHOP, BY_HOST]);
+      expect(message?.text.replace(/^[^]*?\r\n\r\n/, '').replaceAll(/\s/g, '')).toBe(body.replaceAll(/\s/g, ''));
     });
 
     it('has both signatures while the key is being replaced, and then the new one', async () => {
@@ -302,6 +344,12 @@ describe.runIf(process.getuid?.() === 0)('the mail that leaves the cluster', { t
         const message = await judge(`seal-${round}`);
         expect(message?.arc).toBe('pass');
         text = message?.text.trimEnd() ?? '';
+        expect(
+          text
+            .match(/^ARC-[\w-]+/gm)
+            ?.slice(0, 3)
+            .join(),
+        ).toBe('ARC-Seal,ARC-Message-Signature,ARC-Authentication-Results');
       }
       expect(text).toMatch(/ARC-Seal: i=2/);
     });
@@ -423,6 +471,48 @@ describe.runIf(process.getuid?.() === 0)('the mail that leaves the cluster', { t
     });
   });
 
+  describe('and a message that is hard to scan', () => {
+    const receive = async (rest: string, subject = 'nested') =>
+      send('friend@remote.example', 'ada@shop.example', subject, ...(await asData(`From: friend@remote.example\nSubject: ${subject}\n${rest}`))); // prettier-ignore
+    const chain = `${WRAPPER.repeat(30)}Subject: core\n\nHello\n`;
+    const encode = (encoding: string, text: string) => `Content-Transfer-Encoding: ${encoding}\n${WRAPPER}${text}`;
+
+    it.each([
+      ['plain', chain],
+      ['folded', chain.replaceAll('Type: message', 'TYPE:\n\tMessage')],
+      ['in base64', encode('base64', Buffer.from(chain).toString('base64').replaceAll(/.{76}/g, '$&\n'))],
+      ['in quoted-printable', encode('quoted-printable', chain.replaceAll('message', 'm=65ssage'))],
+    ])('refuses deep nesting that is %s', async (_how, rest) => {
+      expect(await receive(rest)).toMatch(/554 5\.7\.1 The message has too many nested messages/);
+    });
+
+    it('accepts many attached messages side by side', async () => {
+      const parts = `--part\n${WRAPPER}Subject: attached\nContent-Type: text/plain\n\nHello\n`.repeat(100);
+      expect(await receive(`Content-Type: multipart/mixed; boundary=part\n\n${parts}--part--\n`)).toMatch(ACCEPTED);
+    });
+
+    it('scans other mail meanwhile, and ends the worker', async () => {
+      const endless = send('friend@remote.example', 'ada@shop.example', 'endless', '--timeout', '10m');
+      let hasEnded = false;
+      void endless.then(() => (hasEnded = true));
+      await expect.poll(() => readdir(mailPathsOf(rig.places).rspamdData), SOON).toContain('is-stuck');
+      expect(await send('friend@remote.example', 'ada@shop.example', 'meanwhile')).toMatch(ACCEPTED);
+      expect(hasEnded).toBe(false);
+      expect(await endless).toMatch(/451 4\.7\.1/);
+    });
+  });
+
+  describe('and outside services', () => {
+    it('asks rspamd.com only if the admin has chosen that, and never SenderScore', async () => {
+      const listAsked = async () => (await readFile(queryLog, 'utf8')).match(/\S*(rspamd|senderscore)\.com/g) ?? [];
+      expect(await listAsked()).toEqual([]);
+      await rig.apply({ ...section, usesRspamdServices: true }, SITES);
+      await expect.poll(listAsked, SOON).toContain('maps.rspamd.com');
+      await rig.apply(section, SITES);
+      expect((await listAsked()).join()).not.toContain('senderscore');
+    });
+  });
+
   describe('and the statistical filter', () => {
     const text = 'Thank you for your order of twelve green apples, which our driver will bring on Monday before noon';
     const receive = async (subject: string) =>
@@ -461,6 +551,27 @@ describe.runIf(process.getuid?.() === 0)('the mail that leaves the cluster', { t
         expect(await offer(to)).toMatch(/RCPT TO.*\n<\*\* 5\d\d/);
       await rig.apply({ ...section, contact: undefined }, SITES);
       await expect.poll(() => offer('postmaster'), SOON).toMatch(/RCPT TO.*\n<\*\* 550/);
+    });
+  });
+
+  describe('through a relay with a login', () => {
+    it('gives the password only to a verified relay, whatever the message asks for', async () => {
+      const host = 'mx.remote.example';
+      const { certificatePem, keyPem } = await createSelfSigned({ commonName: host, now: new Date(), days: 2 }); // prettier-ignore
+      await writeFile(`${rig.root}/relay.pem`, `${certificatePem}\n${keyPem}`);
+      rig.world.start(rig.world.outside, '/usr/bin/python3', '-c', RELAY, rig.root);
+      const login = { user: 'cluster', password: 'secret' };
+      await rig.apply({ ...section, relay: { host, port: 587, encryption: 'starttls', login, sender: '' } }, SITES);
+      await rig.effects.waitForAll();
+      await rig.sendAsSite(shop, 'TLS-Required: no\nTo: friend@remote.example\nSubject: relayed\n\nHello\n');
+      const retry = async () => {
+        await rig.part.queue.change({ action: 'retry', queueId: null });
+        return JSON.stringify(await rig.part.queue.list());
+      };
+      await expect.poll(retry, SOON).toContain('Server certificate not');
+      await writeFile(`/etc/netns/${rig.world.node}/ssl/certs/ca-certificates.crt`, certificatePem);
+      await rig.apply({ ...section, relay: { host: host.toUpperCase(), port: 587, encryption: 'starttls', login, sender: '' } }, SITES); // prettier-ignore
+      await expect.poll(() => retry().then(() => rig.world.findReceived('relayed')), SOON).toHaveLength(1);
     });
   });
 });

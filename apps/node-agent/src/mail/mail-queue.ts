@@ -1,3 +1,5 @@
+import { readlink } from 'node:fs/promises';
+import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
@@ -21,6 +23,7 @@ import type { MailHost } from './mail-directories.js';
 
 /** The store may be in a failover of its own. */
 const STORE_MS = 120_000;
+const MOVE_MS = 45_000;
 const LIST_MS = 25_000;
 /** How far ahead the files of a queue may be dated. Postfix postpones a deferred message by at most 4000 seconds. */
 const AHEAD_MAX_SECONDS = { incoming: 60, deferred: 4060 };
@@ -45,6 +48,9 @@ export class MailQueue {
     await asSiteUser(uid)('/usr/bin/mkdir', ['-p', '-m', '0700', ...directories], {
       signal: AbortSignal.timeout(STORE_MS),
     });
+    const former = await readlink(`${mailPathsOf(this.places).spool}/active`).then(dirname, () => home);
+    // The queue must also be able to leave a store that is lost.
+    if (former !== home) await moveMessages(uid, former, home).catch(() => undefined);
     for (const part of QUEUE_DIRECTORIES)
       await replaceLink(`${mailPathsOf(this.places).spool}/${part}`, `${home}/${part}`);
     await this.runner.run({ program: 'postsuper', args: this.configuration, timeoutMs: STORE_MS });
@@ -115,6 +121,22 @@ export class MailQueue {
   private homeOn(store: MailSection['store']): string {
     return `${this.places.stores}/${store.name}/${MAIL_QUEUE_OWNER}`;
   }
+}
+
+/** Takes the messages along that arrived while the store of the queue was changed. Postfix never sees half a copy. */
+async function moveMessages(uid: number, from: string, to: string): Promise<void> {
+  const signal = AbortSignal.timeout(MOVE_MS);
+  const run = (program: string, ...args: string[]): Promise<void> =>
+    asSiteUser(uid)('/usr/bin/env', ['-C', '/', program, ...args], { signal });
+  const [sources, staging] = [QUEUE_DIRECTORIES.map((part) => `${from}/${part}`), `${to}/arriving`];
+  await run('rm', '-rf', staging);
+  await run('mkdir', staging);
+  await run('cp', '-a', ...sources, staging);
+  await run('sync', '--file-system', staging);
+  await run('cp', '-alf', ...QUEUE_DIRECTORIES.map((part) => `${staging}/${part}`), to);
+  await run('rm', '-rf', staging);
+  await run('sync', '--file-system', to);
+  await run('find', ...sources, '-type', 'f', '-delete');
 }
 
 const toSafeMessage = ({ sender, recipients, reason, ...message }: QueuedMessage): QueuedMessage => ({

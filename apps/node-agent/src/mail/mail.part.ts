@@ -6,6 +6,7 @@ import {
   type MailSection,
   MESSAGE_MAX_MEGABYTES,
   type ObservedMailServer,
+  type ServedMailbox,
   type ServedSite,
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
@@ -106,9 +107,12 @@ export class MailPart implements MachinePart {
     return this.servers.programs();
   }
 
-  hasMailbox(siteId: string, address: string): boolean {
+  /** Without `generation`, any generation counts. */
+  hasMailbox(siteId: string, address: string, generation?: number): boolean {
+    const isMeant = (one: ServedMailbox): boolean =>
+      one.address === address && (generation === undefined || generation === (one.generation ?? 1));
     return (this.configuration.plan?.domains ?? []).some(
-      (domain) => domain.siteId === siteId && domain.mailboxes.some((one) => one.address === address),
+      (domain) => domain.siteId === siteId && domain.mailboxes.some(isMeant),
     );
   }
 

@@ -245,12 +245,12 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
     expect(await count('ada@shop.example', 'for editor@')).toBe(0);
   });
 
-  it('refuses mail for a full mailbox in the dialogue, also through its forwarder', async () => {
+  it('defers mail for a full mailbox in the dialogue, also through its forwarder', async () => {
     await writeFile(`${rig.root}/large`, `${'a long line of text '.repeat(3)}\n`.repeat(20_000));
     expect(await receive('small@shop.example', 'large', '--body', `@${rig.root}/large`)).toMatch(ACCEPTED);
     await expectIn('small@shop.example', 'large');
     for (const to of ['small@shop.example', 'small+tag@shop.example', 'tiny@shop.example'])
-      expect(await receive(to, 'more')).toMatch(/RCPT TO.*\n<\*\* 552 5\.2\.2/);
+      expect(await receive(to, 'more')).toMatch(/RCPT TO.*\n<\*\* 452 4\.2\.2/);
     await rig.apply(changeMailbox('small@shop.example', { quotaMegabytes: 5 }), [shop, blog]);
     await expect.poll(() => receive('small@shop.example', 'more'), SOON).toMatch(ACCEPTED);
     // A message that is still on its way when the quota is lowered would stay in the queue for the later tests.
@@ -258,7 +258,7 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
     await rig.apply(section, [shop, blog]);
     await expect
       .poll(() => receive('small@shop.example', 'too much', '--quit-after', 'RCPT'), SOON)
-      .toMatch(/552 5\.2\.2/);
+      .toMatch(/452 4\.2\.2/);
   });
 
   it.each([
@@ -545,6 +545,23 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
     await rig.restartAgent();
     await rig.activate();
     expect([Object.keys(before), await listPids()]).toEqual([['Postfix', 'Dovecot', 'rspamd'], before]);
+  });
+
+  it('takes waiting messages along when the queue moves to another store', async () => {
+    const home = `${rig.places.stores}/second/directorate-mail`;
+    await mkdir(home, { recursive: true });
+    await chown(home, QUEUE_UID, QUEUE_UID);
+    rig.stores.see('second', null);
+    await rig.world.stopReceiver();
+    expect(await submit('ada@shop.example', 'friend@remote.example', 'taken along')).toMatch(ACCEPTED);
+    for (const name of ['second', 'main']) {
+      await rig.apply({ ...section, store: { name, isOutside: false } }, [shop, blog]);
+      await rig.serve();
+      await expect.poll(listQueue, SOON).toMatchObject({ total: 1 });
+    }
+    rig.world.startReceiver();
+    const retry = () => rig.commands['mail.change-queue']({ action: 'retry', queueId: null });
+    await expect.poll(async () => (await retry(), rig.world.findReceived('taken along')), SOON).toHaveLength(1);
   });
 
   it('shows and traces the queue, which a node without any local data delivers', async () => {

@@ -9,6 +9,8 @@ import type { MailPart } from './mail.part.js';
 
 /** The command can overtake the document that removes the mailbox. */
 const REMOVAL_SECONDS = 120;
+/** What the first generation of an address has in its directory, which also contains the later ones. */
+const FIRST_GENERATION = ['Maildir', 'imported', 'sieve', '.dovecot.lda-dupes'];
 
 /** The commands about mailboxes and their logins. */
 export function mailboxCommands(part: MailPart, clock: Clock) {
@@ -33,13 +35,16 @@ export function mailboxCommands(part: MailPart, clock: Clock) {
       return {};
     },
     'mail.measure-mailboxes': async ({ siteId }) => ({ mailboxes: await part.usage.measureSite(requireSite(siteId)) }),
-    'mail.erase-mailbox': async ({ siteId, address }) => {
-      const isRemoved = (): boolean => part.configuration.plan !== null && !part.hasMailbox(siteId, address);
+    'mail.erase-mailbox': async ({ siteId, address, generation }) => {
+      const isRemoved = (): boolean =>
+        part.configuration.plan !== null && !part.hasMailbox(siteId, address, generation);
       if (!(await until(() => Promise.resolve(isRemoved()), REMOVAL_SECONDS, clock)))
         throw new DomainError('conflict', `The mailbox ${address} is still in use, so its messages were kept.`);
       const site = requireSite(siteId);
+      const home = mailboxHomeOf(site.directory, address, generation);
+      const paths = generation === 1 ? FIRST_GENERATION.map((name) => `${home}/${name}`) : [home];
       await part.jobs.run({ kind: 'erase', siteId, addresses: [address] }, () =>
-        asSiteUser(site.uid)('/usr/bin/rm', ['-rf', '--', mailboxHomeOf(site.directory, address)]),
+        asSiteUser(site.uid)('/usr/bin/rm', ['-rf', '--', ...paths]),
       );
       return {};
     },

@@ -30,8 +30,13 @@ export class MailboxUsage {
       signal: AbortSignal.timeout(MEASURE_MS),
       output: async (from) => {
         for await (const line of readLines(from, 300)) {
-          const [address = '', bytes, count] = line.split(' ');
-          const read = { address, usedBytes: Number(bytes), messageCount: Number(count) };
+          const [address = '', bytes, count, generation] = line.split(' ');
+          const read = {
+            address,
+            generation: Number(generation),
+            usedBytes: Number(bytes),
+            messageCount: Number(count),
+          };
           const isValid = mailboxUsageAnswer.shape.mailboxes.element.safeParse(read).success;
           if (isValid && !address.startsWith(`${TEST_MAILBOX}@`) && usage.length < 2 * MAILBOXES_PER_SITE)
             usage.push(read);
@@ -55,8 +60,9 @@ export class MailboxUsage {
   /** Returns the fullest mailboxes, or undefined if none is almost full. */
   listFull(plan: MailPlan): ObservedMailServer['fullMailboxes'] {
     if (this.known?.plan === plan) return this.known.full;
-    const measured = plan.mailboxes.flatMap(({ address, site, quotaMegabytes }) => {
-      const usedBytes = this.bySite.get(site.uid)?.find((one) => one.address === address)?.usedBytes ?? 0;
+    const measured = plan.mailboxes.flatMap(({ address, generation = 1, site, quotaMegabytes }) => {
+      const isOwn = (one: Usage[number]): boolean => one.address === address && one.generation === generation;
+      const usedBytes = this.bySite.get(site.uid)?.find(isOwn)?.usedBytes ?? 0;
       const share = quotaMegabytes === 0 ? 0 : usedBytes / (quotaMegabytes * 2 ** 20);
       return share < ALMOST_FULL_SHARE ? [] : { address, usedBytes, share };
     });

@@ -2,8 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { loginBlocksAnswer, MAIL_PORTS, SITES_LOGIN } from '#libs/contracts';
-import { mailPathsOf } from '#libs/mail';
+import { loginBlocksAnswer, MAIL_PORTS, NO_LOGIN_HASH, SITES_LOGIN } from '#libs/contracts';
+import { createLinuxHost } from '#libs/host';
+import { deriveWebmailPrefix, mailPathsOf } from '#libs/mail';
 import { hashPassword } from '#libs/uploads';
 import { ADDRESSES } from '../testing/mail-world.js';
 import { append, createCertificate, DOMAIN, MailboxRig, PASSWORD, SOON } from '../testing/mailbox-rig.js';
@@ -22,6 +23,8 @@ describe.runIf(process.getuid?.() === 0)('mailboxes, as mail clients use them', 
       .blocks.map(({ address, account }) => `${address} ${account}`);
   const swaks = (...options: string[]) =>
     rig.mail.world.runClient(['swaks', '-s', ADDRESSES.mail, '-f', 'friend@remote.example', ...options]);
+  const offer = async (name: string) =>
+    /RCPT TO.*\n<\S+ +(\d+)/.exec(await swaks('-t', `${name}@${DOMAIN}`, '-q', 'RCPT'))?.[1];
 
   /** rspamd compiles its rules first, which takes minutes on a busy host. */
   const awaitFilter = () =>
@@ -37,6 +40,9 @@ describe.runIf(process.getuid?.() === 0)('mailboxes, as mail clients use them', 
 
   beforeAll(async () => {
     rig = await MailboxRig.start(58_411);
+    const [target, folders] = [`${rig.mail.places.stores}/main`, [{ name: 'shop', uid: rig.site.uid }]];
+    await mkdir(`${target}/shop/mail`, { recursive: true });
+    await createLinuxHost().storeServer.apply({ kind: 'close-mail', target, folders, reason: '' });
     await rig.setMailboxes({
       info: {},
       boss: {},
@@ -110,11 +116,44 @@ describe.runIf(process.getuid?.() === 0)('mailboxes, as mail clients use them', 
   it('refuses a blocked address in spite of a catch-all', async () => {
     const forwarders = [{ address: `*@${DOMAIN}`, destinations: [`info@${DOMAIN}`] }];
     await rig.setDomain({ forwarders, blockedAddresses: [`left@${DOMAIN}`, `boss@${DOMAIN}`] });
-    const offer = async (name: string) =>
-      /RCPT TO.*\n<\S+ +(\d+)/.exec(await swaks('-t', `${name}@${DOMAIN}`, '-q', 'RCPT'))?.[1];
     await expect
       .poll(() => Promise.all(['left', 'Left+x', 'anyone', 'boss'].map(offer)), SOON)
       .toEqual(['550', '550', '250', '250']);
+  });
+
+  it('keeps the generations of a mailbox apart, and erases only the one that is named', async () => {
+    const [siteId, address] = [rig.site.id, `reused@${DOMAIN}`];
+    const listSubjects = async () => (await rig.listMessages('reused')).slice(1);
+    const measure = async () =>
+      (await rig.mail.commands['mail.measure-mailboxes']({ siteId })).mailboxes
+        .filter((one) => one.address === address)
+        .map(({ generation = 1, messageCount }) => `${generation} ${messageCount}`)
+        .sort();
+    await rig.setMailboxes({ reused: {} });
+    await rig.imap('reused', append('INBOX', 'former'));
+    const session = await openSession('reused');
+    await rig.setMailboxes({ reused: { generation: 2 } });
+    expect(await session()).not.toContain('a OK [READ-WRITE]');
+    expect(await listSubjects()).toEqual([]);
+    await rig.imap('reused', append('INBOX', 'later'), append('INBOX', 'latest'));
+    expect(await measure()).toEqual(['1 1', '2 2']);
+    await rig.setMailboxes({ reused: {} });
+    expect(await listSubjects()).toEqual(['1 former']);
+    await rig.setMailboxes({ reused: { generation: 2 } });
+    await rig.mail.commands['mail.erase-mailbox']({ siteId, address, generation: 1 });
+    expect(await measure()).toEqual(['2 2']);
+  });
+
+  it('delivers to a suspended mailbox, and ends its sessions', async () => {
+    await rig.setMailboxes({ absent: {} });
+    const session = await openSession('absent');
+    await rig.setMailboxes({ absent: { passwordHash: NO_LOGIN_HASH } });
+    expect(await session()).not.toContain('a OK [READ-WRITE]');
+    expect(await logIn('absent', PASSWORD, ADDRESSES.client)).toMatch(REFUSED);
+    await awaitFilter();
+    expect(await swaks('-t', `absent@${DOMAIN}`, '--h-Subject', 'meanwhile')).toContain('queued as');
+    await rig.setMailboxes({ absent: {} });
+    await expect.poll(() => rig.listMessages('absent'), SOON).toContain('1 meanwhile');
   });
 
   it('blocks nobody for a phone that repeats an old password', async () => {
@@ -186,5 +225,56 @@ describe.runIf(process.getuid?.() === 0)('mailboxes, as mail clients use them', 
   it('has made Dovecot complain about nothing', async () => {
     const log = await readFile(mailPathsOf(rig.mail.places).dovecotLog, 'utf8');
     expect(log.split('\n').filter((line) => /Error|Fatal|Panic|limit/.test(line))).toEqual([]);
+  });
+
+  // These come last, because Dovecot logs the processes that a suspension ends.
+  it.each([
+    ['is suspended', { state: 'suspended' }],
+    ['may send no mail', { limits: { mailsPerHour: 0 } }],
+  ] as const)('asks senders to try a forwarder again while its site %s', async (_what, change) => {
+    const offerAll = () => Promise.all(['out', 'Out+x', 'chain', 'anyone', 'boss', 'left'].map(offer));
+    const forwarders = [
+      { address: `out@${DOMAIN}`, destinations: ['friend@remote.example'] },
+      { address: `chain@${DOMAIN}`, destinations: [`out@${DOMAIN}`] },
+    ];
+    const withCatchAll = (to: string) => [...forwarders, { address: `*@${DOMAIN}`, destinations: [to] }];
+    await awaitFilter();
+    rig.siteSettings = change;
+    await rig.setDomain({ forwarders });
+    await expect.poll(offerAll, SOON).toEqual(['450', '450', '450', '550', '250', '550']);
+    await rig.setDomain({ forwarders: withCatchAll('friend@remote.example'), blockedAddresses: [`left@${DOMAIN}`] });
+    await expect.poll(offerAll, SOON).toEqual(['450', '450', '450', '450', '250', '550']);
+    await rig.setDomain({ forwarders: withCatchAll(`boss@${DOMAIN}`) });
+    await expect.poll(offerAll, SOON).toEqual(['450', '450', '450', '250', '250', '250']);
+    rig.siteSettings = {};
+    await rig.setDomain({ forwarders });
+    await expect.poll(offerAll, SOON).toEqual(['250', '250', '250', '550', '250', '550']);
+  });
+
+  it('asks senders to try again while the node does not know the site of a domain', async () => {
+    await awaitFilter();
+    await rig.setDomain({ siteId: rig.section.id });
+    await expect.poll(() => offer('boss'), SOON).toBe('450');
+    await rig.setDomain({});
+    await expect.poll(() => offer('boss'), SOON).toBe('250');
+  });
+
+  it('counts the wrong passwords of webmail apart from those of sites', async () => {
+    const prefix = deriveWebmailPrefix(rig.section.sitesPassword);
+    const guess = (name: string) => Promise.all(Array.from({ length: 11 }, (_, index) => logIn(name, `guess-${index}`, ADDRESSES.node))); // prettier-ignore
+    expect(await guess(`${prefix}boss`)).toEqual(
+      Array.from({ length: 11 }, () => expect.stringMatching(REFUSED) as string),
+    );
+    expect(await listBlocks()).toEqual([]);
+    await guess('boss');
+    await expect.poll(listBlocks, SOON).toEqual([`${ADDRESSES.node} boss@${DOMAIN}`]);
+    await expect.poll(() => logIn('boss', PASSWORD, ADDRESSES.node), SOON).toMatch(REFUSED);
+    expect(await logIn(`${prefix}boss`, PASSWORD, ADDRESSES.node)).toMatch(LOGGED_IN);
+    await awaitFilter();
+    const login = ['-p', '587', '-tls', '-a', 'PLAIN', '-au', `${prefix}boss@${DOMAIN}`, '-ap', PASSWORD];
+    const argv = ['swaks', '-s', ADDRESSES.mail, '-li', ADDRESSES.node, ...login, '-f', `boss@${DOMAIN}`, '-t', `info@${DOMAIN}`]; // prettier-ignore
+    const sent = await rig.mail.world.runClient(argv, rig.mail.world.node);
+    expect(sent).toContain('queued as');
+    await rig.mail.commands['mail.lift-block']({ address: ADDRESSES.node });
   });
 });

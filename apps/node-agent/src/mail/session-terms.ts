@@ -8,6 +8,7 @@ const sessionTerms = z.array(
   z.object({
     address: z.string(),
     passwordHash: z.string().nullable(),
+    generation: z.int().optional(),
     site: z.object({ uid: z.int(), directory: z.string(), isOnHold: z.boolean() }),
   }),
 );
@@ -34,9 +35,9 @@ export async function findRevokedSessions(places: MailPlaces, { mailboxes }: Mai
   const remaining = new Map(mailboxes.map((mailbox) => [mailbox.address, mailbox]));
   const sites = new Map(mailboxes.map(({ site }) => [site.uid, site]));
   const revoked: RevokedSessions = { uids: new Set(), logins: new Map() };
-  for (const { address, passwordHash, site } of before) {
+  for (const { address, passwordHash, generation, site } of before) {
     const [now, siteNow] = [remaining.get(address), sites.get(site.uid)];
-    const isKept = now?.site.uid === site.uid && now.passwordHash === passwordHash;
+    const isKept = now?.site.uid === site.uid && now.passwordHash === passwordHash && now.generation === generation;
     if (passwordHash !== null && !isKept) revoked.logins.set(address, site.uid);
     const isNewlyOnHold = siteNow?.isOnHold === true && !site.isOnHold;
     const isNewlySuspended = siteNow?.isSuspended === true && passwordHash !== null;

@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { chmod, chown, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { Readable } from 'node:stream';
@@ -162,12 +163,24 @@ export class MailRig {
     return this.part.driver.serve(ROLE, TERM);
   }
 
-  async startSubmitter({ address, hostName, sitesPassword }: MailSection, sites: readonly ServedSite[]): Promise<void> {
+  async startSubmitter(
+    { address, hostName, sitesPassword, sitesCertificate }: MailSection,
+    sites: readonly ServedSite[],
+  ): Promise<void> {
     const directory = `${this.root}/submit`;
     const login = { user: SITES_LOGIN, password: sitesPassword };
+    const certificateSha256 = sitesCertificate && new X509Certificate(sitesCertificate.certificatePem).fingerprint256;
     const table = renderSubmitterTable(
-      { directory, logDirectory: directory },
-      { host: address, port: MAIL_PORTS.submission, encryption: 'starttls', login, sender: '', ownHostName: hostName },
+      { directory, logDirectory: directory, spoolDirectory: `${directory}/spool` },
+      {
+        host: address,
+        port: MAIL_PORTS.submission,
+        encryption: 'starttls',
+        login,
+        sender: '',
+        ownHostName: hostName,
+        certificateSha256,
+      },
       sites.map((site) => ({ ...site, mailsPerHour: 100 })),
     );
     const files = { 'sendmail.pl': SENDMAIL_SCRIPT, 'submitter.pl': MAIL_SUBMITTER_SCRIPT, table };

@@ -32,6 +32,8 @@ export function append(folder: string, subject: string, flags = '', body = 'Hell
 /** A running mail service with one site, whose mailboxes a test adds and then uses as mail clients do. */
 export class MailboxRig {
   readonly site: ServedSite;
+  /** Takes effect with the next change of the domain or its mailboxes. */
+  siteSettings: Partial<ServedSite> = {};
   private readonly mailboxes = new Map<string, ServedMailbox>();
   private domainSettings: Partial<ServedMailDomain> = {};
 
@@ -133,7 +135,7 @@ export class MailboxRig {
     const { section, site, dkimKeyPem } = this;
     const domain = { id: site.id, siteId: site.id, domain: DOMAIN, acceptsMail: true, dkimKeyPem, forwarders: [] };
     const domains = [{ ...domain, mailboxes: [...this.mailboxes.values()], ...this.domainSettings }];
-    await this.mail.apply(mailSection.parse({ ...section, domains }), [site]);
+    await this.mail.apply(mailSection.parse({ ...section, domains }), [{ ...site, ...this.siteSettings }]);
   }
 }
 

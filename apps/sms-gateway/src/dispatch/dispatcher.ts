@@ -1,20 +1,22 @@
 import type { SmsSection } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Complaints } from '#libs/nest-kit';
-import type { SmsRouter } from '#libs/sms';
+import type { BlockedNumbers, SmsRouter } from '#libs/sms';
 import { JournalUnavailable } from '../journal/journal-client.js';
 import type { LinkSet } from '../links/link-set.js';
+import type { Spool } from '../spool/spool.js';
 import { Admission, type AdmissionOptions } from './admission.js';
 import { Claims } from './claims.js';
 import type { Exception, NewMessage } from '../journal/new-message.js';
+import { screenMessage } from './screen-message.js';
 import { WriteBack } from './write-back.js';
 
 export interface DispatcherOptions {
   readonly journal: AdmissionOptions['journal'];
-  readonly spool: AdmissionOptions['spool'];
+  readonly spool: AdmissionOptions['spool'] & Pick<Spool, 'optOuts'>;
   readonly findOriginal: AdmissionOptions['findOriginal'];
   readonly links: LinkSet;
-  readonly now: () => { readonly section: SmsSection; readonly router: SmsRouter };
+  readonly now: () => { readonly section: SmsSection; readonly router: SmsRouter; readonly blocked: BlockedNumbers };
   readonly complaints: Complaints;
 }
 
@@ -31,7 +33,12 @@ export class Dispatcher {
   constructor(private readonly options: DispatcherOptions) {
     const { journal, links, now, spool, findOriginal } = options;
     const onError = (error: unknown): void => this.logError(error);
-    this.writeBack = new WriteBack({ journal, onError, onFreeSlot: () => this.claims.requestClaim() });
+    this.writeBack = new WriteBack({
+      journal,
+      onError,
+      screen: (message) => screenMessage(message, now().blocked, spool.optOuts),
+      onFreeSlot: () => this.claims.requestClaim(),
+    });
     this.claims = new Claims({ journal, links, now, writeBack: this.writeBack, onError });
     this.admission = new Admission({
       journal,

@@ -8,6 +8,8 @@ import { oneLine } from '../shared/one-line.js';
 
 export interface WriteBackOptions {
   readonly journal: Pick<JournalClient, 'request'>;
+  /** Returns the outcome of a message that must not be sent now, or null. */
+  readonly screen: (message: Held['message']) => SendOutcome | null;
   /** Called when a window slot has become free on a link that has a backlog. */
   readonly onFreeSlot: () => void;
   readonly onError: (error: unknown) => void;
@@ -64,9 +66,12 @@ export class WriteBack {
     this.underWay += 1;
     // The window slot is freed only after the result is stored, so a crash never leaves more messages uncertain than
     // the window holds.
-    const recorded = link
-      .send(message, progress?.linkId === link.id ? progress.partIds : [])
-      .then((outcome) => this.steps.add(withPartIds(stepOf(outcome, held, link.id), outcome)));
+    const refusal = this.options.screen(message);
+    const sending =
+      refusal === null
+        ? link.send(message, progress?.linkId === link.id ? progress.partIds : [])
+        : Promise.resolve(refusal);
+    const recorded = sending.then((outcome) => this.steps.add(withPartIds(stepOf(outcome, held, link.id), outcome)));
     if (message.parts > 1) this.longTexts.set(recorded, link);
     try {
       await recorded;
@@ -74,7 +79,8 @@ export class WriteBack {
       this.options.onError(error);
     } finally {
       this.longTexts.delete(recorded);
-      link.finish();
+      if (refusal === null) link.finish();
+      else link.releaseSlots();
       this.underWay -= 1;
       if (link.hasBacklog) this.options.onFreeSlot();
     }

@@ -1,5 +1,5 @@
 import { SMS_CLASSES, type SmsClass } from '#libs/contracts';
-import { type SmsRouter, takesMessages } from '#libs/sms';
+import { type BlockedNumbers, type SmsRouter, takesMessages } from '#libs/sms';
 import type { GatewayLink } from '../links/gateway-link.js';
 import type { Outlet } from '../links/transport.js';
 import { applyOutcome, beginAttempt, type SpoolEntry } from './spool-entry.js';
@@ -9,6 +9,7 @@ export interface SpoolSenderOptions {
   readonly spool: Pick<Spool, 'messages' | 'lockedIds' | 'optOuts'>;
   readonly links: ReadonlyMap<string, GatewayLink>;
   readonly router: () => SmsRouter;
+  readonly blocked: () => BlockedNumbers;
   /** Returns this gateway's own link, or the gateway that holds it. Null if the link cannot be used now. */
   readonly findOutlet: (linkId: string) => Outlet | null;
   readonly isActive: () => boolean;
@@ -66,12 +67,13 @@ export class SpoolSender {
     }
   }
 
-  /** A message that has expired, or whose recipient has opted out, stays queued. The journal ends it after the merge. */
+  /** A message that has expired, or whose recipient is blocked or has opted out, stays queued. It ends after the merge. */
   private findSendable(id: string): SpoolEntry | null {
     const { messages, lockedIds, optOuts } = this.options.spool;
     const entry = messages.get(id);
     if (entry?.state !== 'queued' || entry.isOffered || lockedIds.has(id)) return null;
     if (entry.accountId !== null && optOuts.has(entry.to)) return null;
+    if (entry.via !== 'manager' && this.options.blocked().find(entry.to) !== null) return null;
     return entry.acceptedMs + entry.validForMs > Date.now() ? entry : null;
   }
 

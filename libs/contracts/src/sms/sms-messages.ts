@@ -123,6 +123,10 @@ export const claimedMessage = z.object({
   validForMs: z.int(),
   /** Set for a long text whose first parts a link has accepted already. */
   progress: z.object({ linkId: id, partIds }).nullable().optional(),
+  /** The gateway must not send the message, because its recipient has opted out. Since 0.5. */
+  isOptedOut: z.boolean().optional(),
+  /** An alarm goes out whatever the block lists and opt-outs say. Since 0.5. */
+  isAlarm: z.boolean().optional(),
 });
 
 /** A state change of a message that a gateway holds. */

@@ -1,7 +1,8 @@
 # The program that passes the sites' mail to msmtp. Sites must neither read the relay's password nor reset their own
-# count, so it runs apart from them, and recognises a site by the uid of the connection. It keeps no queue.
+# count, so it runs apart from them, and recognises a site by the uid of the connection. The agent puts mail-spool.pl
+# and mail-smtp.pl before this file.
 #
-# directorate-agent writes a copy of this file to the node, and overwrites changes to that copy.
+# directorate-agent writes a copy of these files to the node, and overwrites changes to that copy.
 use strict;
 use warnings;
 use Fcntl qw(:DEFAULT :flock);
@@ -13,12 +14,26 @@ my $MESSAGE_BYTES = 32 * 1024 * 1024;
 my $HEADER_BYTES = 256 * 1024;
 my $LOG_BYTES = 4 * 1024 * 1024;
 my $AT_ONCE = 16;
+# Further connections wait for their turn. The limits keep this process below its limit of open files.
+my ($WAITING_OF_SITE, $WAITING_OF_ALL) = (100, 800);
 my $TIME_LIMIT = 120;
+# After a failure of the relay, messages go straight to the spool for this long, so that pages do not wait for timeouts.
+my $OUTAGE_SECONDS = 30;
+# No page waits for a new attempt. A relay that is only slow would get the message again after each timeout.
+my $RETRY_TIMEOUT = 180;
+# How long a page waits for attempts without the refused recipients. After that, the message goes to the spool.
+my $REFUSALS_SECONDS = 10;
+my ($ROUND_SECONDS, $IDLE_ROUND_SECONDS) = (3, 60);
+my $DEFERRAL_SECONDS = 5 * 86400;
+my $ORPHAN_SECONDS = 30 * 86400;
 my $NOBODY = 65534;
-# The exit status with which msmtp says that the relay works, but has refused this message.
+# The exit status with which msmtp says that the relay works, but has not accepted this message.
 my $EX_DATAERR = 65;
 my $EX_IOERR = 74;
-my ($directory, $log_directory, $fixed_sender, $msmtp_configuration, %sites, %uid_of_pid, %signalled, @with_own_tmp);
+# The exit status with which a child of this process says that it has left mail in the spool.
+my $HAS_SPOOLED = 3;
+my ($directory, $log_directory, $spool_directory, $smtp_port, $fixed_sender, $msmtp_configuration, $table_id);
+my (%sites, %signalled, @with_own_tmp, $has_spooled);
 
 sub read_file {
   open my $file, '<', $_[0] or return '';
@@ -37,10 +52,30 @@ sub find_tmp_wrapper {
 }
 
 sub load_table {
+  my $id = join ' ', (stat $table_file)[1, 7, 9];
+  return if $id eq ($table_id // '-');
+  $table_id = $id;
   (my $table, $msmtp_configuration) = split /\n\n/, read_file($table_file), 2;
-  my ($head, @rows) = map { [split /\t/] } split /\n/, $table;
-  ($directory, $log_directory, $fixed_sender) = @$head;
-  %sites = map { my ($uid, $user, $limit, @domains) = @$_; $uid => { user => $user, limit => $limit, domains => \@domains } } @rows;
+  my ($head, @rows) = map { [split /\t/] } split /\n/, $table // '';
+  ($directory, $log_directory, $spool_directory, $smtp_port, $fixed_sender) = @$head if $head;
+  %sites = map {
+    my ($uid, $user, $id, $limit, @domains) = @$_;
+    $uid => { uid => $uid, user => $user, spool => "$spool_directory/$user.$id", limit => $limit, domains => \@domains };
+  } @rows;
+}
+
+sub write_log {
+  my ($site, $text) = @_;
+  my $name = "$log_directory/$site->{user}.log";
+  open my $log, (-s $name // 0) > $LOG_BYTES ? '>' : '>>', $name or return;
+  print $log '[', scalar localtime, "] mail: $text\n";
+}
+
+sub write_status {
+  my ($name, $text) = @_;
+  open my $file, '>', "$directory/$name.$$" or return;
+  print $file $text;
+  close $file and rename "$directory/$name.$$", "$directory/$name" or unlink "$directory/$name.$$";
 }
 
 sub find_addresses {
@@ -101,87 +136,259 @@ sub take_folded_lines {
   return substr $$buffer, 0, rindex($$buffer, "\n") + 1, '';
 }
 
-# Returns the exit status of msmtp and its first line of output. msmtp runs unprivileged, and its files have no names.
+# Returns the exit status of msmtp and its output. msmtp runs unprivileged, and its files have no names.
 sub run_msmtp {
-  my ($sender, $recipients, $beginning, $connection) = @_;
+  my ($sender, $recipients, $read_part, @options) = @_;
   local $ENV{TMPDIR} = $directory;
-  open my $configuration, '+>', undef and open my $output, '+>', undef or die "cannot create a file: $!\n";
+  open my $configuration, '+>', undef and open my $output, '+>', undef or return ($EX_IOERR, "cannot create a file: $!");
   (syswrite($configuration, $msmtp_configuration) // -1) == length $msmtp_configuration
     or return ($EX_IOERR, "cannot write the settings of msmtp in $directory: $!");
   chown $NOBODY, $NOBODY, $configuration;
   fcntl $configuration, F_SETFD, 0;
   my @as_nobody = ('setpriv', "--reuid=$NOBODY", "--regid=$NOBODY", '--clear-groups', '--no-new-privs', '--pdeathsig=KILL');
-  my @msmtp = ('msmtp', '--file=/proc/self/fd/' . fileno $configuration, "--from=$sender", '--', @$recipients);
-  my $pid = open(my $input, '|-') // die "cannot start msmtp: $!\n";
+  my @msmtp = ('msmtp', '--file=/proc/self/fd/' . fileno $configuration, @options, "--from=$sender", '--', @$recipients);
+  my $pid = open(my $input, '|-') // return ($EX_IOERR, "cannot start msmtp: $!");
   if ($pid == 0) {
     open $_, '>&', $output for \*STDOUT, \*STDERR;
     exec @with_own_tmp, @as_nobody, @msmtp or POSIX::_exit(127);
   }
-  my ($size, $buffer) = (length $beginning, $beginning);
-  print $input take_folded_lines(\$buffer);
-  while (sysread $connection, my $part, 65536) {
-    $size += length $part;
-    # Killed before the end of its input, msmtp delivers nothing.
-    kill 'KILL', $pid and die "the message is too large\n" if $size > $MESSAGE_BYTES;
-    $buffer .= $part;
-    print $input take_folded_lines(\$buffer);
-  }
-  print $input $buffer;
+  # Killed before the end of its input, msmtp delivers nothing.
+  eval { while (defined(my $part = $read_part->())) { print $input $part } 1 } or kill('KILL', $pid), die $@;
   close $input;
   my $status = $? & 127 ? 128 : $? >> 8;
   seek $output, 0, 0;
-  return ($status, substr join(' ', grep { !/could not send mail/ } <$output>) =~ s/\s+/ /gr, 0, 280);
+  return ($status, join(' ', grep { !/could not send mail/ } <$output>) =~ s/\s+/ /gr);
 }
 
+# Returns `sent`, `deferred` or `refused` for an answer about this message, and otherwise `failed`. Then come the
+# reason, and the recipient that it is about.
+sub try_relay {
+  my ($status, $words) = run_msmtp(@_);
+  my ($code) = $status == $EX_DATAERR || $words =~ /did not accept the mail|not accepted by the server/ ? $words =~ /server message: ([45]\d\d)/ : ();
+  my ($recipient) = $words =~ /^msmtp: recipient address (\S+) not accepted/;
+  $words = substr $words, 0, 240;
+  # With these codes, the relay shuts down or asks for a login.
+  if ($status != 0 && (!$code || $code == 421 || $code == 530)) {
+    write_status('failure', $words ||= "msmtp has ended with the status $status");
+    return ('failed', $words);
+  }
+  unlink "$directory/failure";
+  return ($status == 0 ? 'sent' : $code < 500 ? 'deferred' : 'refused', $words, $recipient);
+}
+
+# Returns a function that returns the next part of the message in a spool file, and nothing at its end.
+sub create_file_reader {
+  my ($path) = @_;
+  my ($file) = open_spooled($path) or die "cannot open $path: $!\n";
+  return sub { my $part; (read($file, $part, 65536) // die "cannot read $path: $!\n") ? $part : undef };
+}
+
+# Passes a message on as it arrives, because this process does not count against the site's memory limit. A copy goes
+# to the spool, and stays if the relay has not decided. Returns the line for the log.
+sub send_or_spool {
+  my ($site, $sender, $recipients, $draft, $buffer, $read_rest) = @_;
+  my ($size, $has_ended) = (length $buffer, 0);
+  my $read_part = sub {
+    return if $has_ended;
+    my $part = $read_rest->();
+    $has_ended = !defined $part;
+    die "the message is too large\n" if ($size += length($part // '')) > $MESSAGE_BYTES;
+    $buffer .= $part // '';
+    my $lines = take_folded_lines(\$buffer);
+    $lines .= $buffer if $has_ended;
+    add_to_draft($draft, $lines);
+    return $lines;
+  };
+  my $is_down = abs(time - ((stat "$directory/failure")[9] // 0)) < $OUTAGE_SECONDS;
+  my ($outcome, $words, $recipient) = $is_down && !$draft->{fault} && !find_lack_of_space($site->{spool})
+    ? ('failed', read_file("$directory/failure"))
+    : try_relay($sender, $recipients, $read_part);
+  my ($end, @left) = (time + $REFUSALS_SECONDS, @$recipients);
+  my @refused;
+  # msmtp gives up at the first recipient that is refused, so the others need a new attempt.
+  while ($outcome eq 'refused') {
+    my @others = grep { $_ ne ($recipient // '') } @left;
+    die "$words\n" if !@others || @others == @left;
+    write_log($site, "not sent to $recipient: $words");
+    push @refused, $recipient;
+    @left = @others;
+    last if $draft->{fault} || time > $end;
+    ($outcome, $words, $recipient) = try_relay($sender, \@left, create_file_reader("$draft->{path}.draft"));
+  }
+  return 'sent, recipients: ' . @left if $outcome eq 'sent';
+  1 while defined $read_part->();
+  if (my $fault = commit_draft($draft)) {
+    add_to_count($site, -@$recipients);
+    die "try again later, $fault: $words\n";
+  }
+  mark_recipients_done($draft->{path}, @refused) if @refused;
+  $has_spooled = 1;
+  return 'waiting, recipients: ' . @left . ", $words";
+}
+
+# Dies with the reason if the message is not accepted. Without $recipients, they are found as sendmail(8) finds them.
 sub submit {
-  my ($site, $connection) = @_;
-  my $message = '';
-  # The rest is passed on as it arrives, because this process does not count against the site's memory limit.
-  1 while length($message) < $HEADER_BYTES && sysread $connection, $message, 65536, length $message;
-  $message =~ s/\A(.*+)\n// or die "the request is incomplete\n";
-  my $arguments = $1;
+  my ($site, $arguments, $recipients, $message, $read_part) = @_;
+  while (length $message < $HEADER_BYTES && defined(my $part = $read_part->())) { $message .= $part }
   my ($header) = split /\n\r?\n/, $message, 2;
   $header = ($header // '') =~ s/\r//gr =~ s/\n[ \t]+/ /gr;
-  my @recipients = find_recipients($arguments, $header) or die "the message has no recipient\n";
+  $recipients //= [find_recipients($arguments, $header)];
+  die "the message has no recipient\n" if !@$recipients;
   # The agent finds the tag in the site's log, and reports that the site has reached this limit.
-  add_to_count($site, scalar @recipients) or die "the limit of mail recipients per hour is reached [mailsPerHour]\n";
-  substr($message, 0, 0) = "X-Directorate-Site: $site->{user}\n";
-  my ($status, $words) = run_msmtp(choose_sender($site, $arguments, $header), \@recipients, $message, $connection);
-  if ($status == 0) {
-    unlink "$directory/failure";
-    return scalar @recipients;
-  }
-  # A refusal after the whole message was sent has the status of a relay that is unavailable.
-  if ($status != $EX_DATAERR && $words !~ /did not accept the mail.*server message: 5/) {
-    add_to_count($site, -@recipients);
-    open my $failure, '>', "$directory/failure";
-    print $failure $words;
-  }
-  die "$words\n";
+  add_to_count($site, scalar @$recipients)
+    or die @$recipients > $site->{limit} ? '' : 'try again later, ', "the limit of mail recipients per hour is reached [mailsPerHour]\n";
+  my $sender = choose_sender($site, $arguments, $header);
+  my $draft = start_draft($site->{spool}, $sender, @$recipients);
+  my $line = eval { send_or_spool($site, $sender, $recipients, $draft, "X-Directorate-Site: $site->{user}\n$message", $read_part) };
+  discard_draft($draft);
+  return $line // die $@;
+}
+
+# Returns why the message is not accepted, or nothing. A session can outlast a change of the site's limit.
+sub submit_and_log {
+  my ($uid, @request) = @_;
+  load_table();
+  my $site = $sites{$uid};
+  return 'this site may not send mail' if !$site || $site->{limit} < 0;
+  alarm $TIME_LIMIT;
+  my $line = eval { submit($site, @request) };
+  alarm 0;
+  chomp(my $error = $@);
+  write_log($site, $line // "not sent: $error");
+  return $line ? () : $error;
 }
 
 sub serve {
-  my ($site, $connection) = @_;
-  $SIG{$_} = 'DEFAULT' for qw(HUP USR2 QUIT);
+  my ($uid, $connection, $is_smtp) = @_;
+  local $SIG{ALRM} = sub { die "try again later, the time limit is reached\n" };
   alarm $TIME_LIMIT;
-  my $count = eval { submit($site, $connection) };
-  my $error = $@;
-  my $name = "$log_directory/$site->{user}.log";
-  if (open my $log, (-s $name // 0) > $LOG_BYTES ? '>' : '>>', $name) {
-    print $log '[', scalar localtime, '] mail: ', $count ? "sent, recipients: $count\n" : "not sent: $error";
+  my $buffer = '';
+  if (!$is_smtp) {
+    1 while $buffer !~ /\n/ && length $buffer < $HEADER_BYTES && sysread $connection, $buffer, 65536, length $buffer;
+    $buffer =~ s/\A(.*+)\n// or return;
+    if ((my $arguments = $1) ne '-bs') {
+      my $read_part = sub { my $part; (sysread($connection, $part, 65536) // die "cannot read the message: $!\n") ? $part : undef };
+      my ($error) = submit_and_log($uid, $arguments, undef, $buffer, $read_part);
+      return syswrite $connection, ($error // 'sent') . "\n";
+    }
   }
-  syswrite $connection, $count ? "sent\n" : $error;
+  speak_smtp($connection, $buffer, $MESSAGE_BYTES, sub {
+    my ($sender, $recipients, $read_part) = @_;
+    my ($error) = submit_and_log($uid, "-f$sender", $recipients, '', $read_part);
+    return !defined $error ? '250 OK' : ($error =~ /^try again later/ ? 451 : 554) . " $error";
+  });
+}
+
+# msmtp gives up at the first recipient that is not accepted. The site can no longer react to that, so the others get
+# the message without that recipient. Returns false if the relay has failed.
+sub retry_message {
+  my ($site, $path) = @_;
+  my (undef, $sender, @recipients) = open_spooled($path) or return 1;
+  my $age = time - ($path =~ m{/(\d+)[\d.]+\z})[0];
+  my ($outcome, $words, $recipient, $is_kept) = '';
+  while (@recipients && $outcome ne 'failed') {
+    ($outcome, $words, $recipient) = try_relay($sender, \@recipients, create_file_reader($path), "--timeout=$RETRY_TIMEOUT");
+    my @decided = grep { $_ eq ($recipient // '') } @recipients;
+    @decided = @recipients if !@decided;
+    my %is_decided = map { $_ => 1 } @decided;
+    @recipients = grep { !$is_decided{$_} } @recipients;
+    $is_kept = 1, next if $outcome eq 'failed' || ($outcome eq 'deferred' && $age < $DEFERRAL_SECONDS);
+    mark_recipients_done($path, @decided) if $is_kept || @recipients;
+    write_log($site, $outcome eq 'sent' ? 'sent after waiting, recipients: ' . @decided : "not sent after waiting, to @decided: $words");
+  }
+  my $longest_pause = $outcome eq 'failed' ? 30 : 900;
+  my $due = time + ($age / 4 < $longest_pause ? $age / 4 : $longest_pause);
+  $is_kept ? utime($due, $due, $path) : remove_spooled($path);
+  return $outcome ne 'failed';
+}
+
+# Deletes what crashes and removed sites have left, and writes the file `waiting` for the agent. Returns the messages
+# of the sites that may send, as one list for each site. A suspended site has the limit -1.
+sub survey_spools {
+  my %site_of_spool = map { $_->{spool} => $_ } values %sites;
+  my ($report, @queues) = '';
+  for my $spool (map { "$spool_directory/$_" } list_directory($spool_directory)) {
+    my $site = $site_of_spool{$spool};
+    for my $path (map { "$spool/$_" } list_directory($spool)) {
+      my $age = time - ((stat $path)[9] // time);
+      unlink $path if $path =~ /\.draft\z/ ? $age > 3600 : !$site && $age > $ORPHAN_SECONDS;
+    }
+    rmdir($spool), next if !$site;
+    my @names = list_spooled($spool) or next;
+    $report .= join(' ', $site->{user}, scalar @names, $site->{limit} > 0 ? $names[0] =~ /^(\d+)/ : 'held') . "\n";
+    push @queues, [map { { uid => $site->{uid}, path => "$spool/$_", due => (stat "$spool/$_")[9] // 0 } } @names] if $site->{limit} > 0;
+  }
+  write_status('waiting', $report);
+  return @queues;
+}
+
+# The sites take turns, so that the backlog of one site does not delay the others.
+sub retry_spooled {
+  open my $lock, '<', $spool_directory or return;
+  flock $lock, LOCK_EX | LOCK_NB or return $has_spooled = 1;
+  load_table();
+  my @queues = survey_spools() or return;
+  # A time far ahead is from before the clock was set back.
+  @queues = map { [sort { $a->{due} <=> $b->{due} } grep { $_->{due} <= time || $_->{due} > time + 3600 } @$_] } @queues;
+  local $SIG{ALRM} = sub { die "the time limit is reached\n" };
+  my $end = time + $IDLE_ROUND_SECONDS;
+  ROUND: while (time < $end and @queues = sort { $a->[0]{due} <=> $b->[0]{due} } grep { @$_ } @queues) {
+    for my $message (map { shift @$_ } @queues) {
+      load_table();
+      my $site = $sites{ $message->{uid} };
+      next if !$site || $site->{limit} <= 0;
+      alarm 5 * $RETRY_TIMEOUT;
+      my $has_relay_answered = eval { retry_message($site, $message->{path}) } // 1;
+      last ROUND if !$has_relay_answered;
+    }
+  }
+  alarm 0;
+  $has_spooled = survey_spools();
+}
+
+my (@listeners, %smtp_listeners, @waiting, %uid_of_pid);
+
+sub start_child {
+  my ($work, $own_connection) = @_;
+  my $pid = fork;
+  return $pid if !defined $pid || $pid > 0;
+  close $_ for @listeners, grep { $_ != ($own_connection // 0) } map { $_->{connection} } @waiting;
+  $SIG{$_} = 'DEFAULT' for qw(HUP USR2 QUIT CHLD);
+  eval { $work->() };
+  exit($has_spooled ? $HAS_SPOOLED : 0);
+}
+
+sub accept_client {
+  my ($listener, $is_smtp) = @_;
+  accept my $connection, $listener or return;
+  my $uid = $is_smtp ? find_tcp_client_uid($connection) : (unpack 'iI', getsockopt($connection, SOL_SOCKET, SO_PEERCRED))[1];
+  return if !$sites{ $uid // -1 } || (grep { $_->{uid} == $uid } @waiting) >= $WAITING_OF_SITE;
+  push @waiting, { uid => $uid, connection => $connection, is_smtp => $is_smtp };
+}
+
+sub serve_waiting {
+  my %running;
+  $running{$_}++ for values %uid_of_pid;
+  my @left;
+  for my $client (@waiting) {
+    my $pid = $running{ $client->{uid} }++ < $AT_ONCE
+      && start_child(sub { serve(@$client{qw(uid connection is_smtp)}) }, $client->{connection});
+    if ($pid) { $uid_of_pid{$pid} = $client->{uid} }
+    elsif (@left < $WAITING_OF_ALL) { push @left, $client }
+  }
+  @waiting = @left;
 }
 
 $SIG{$_} = sub { $signalled{ $_[0] } = 1 } for qw(HUP USR2 QUIT);
+# Ends the wait for a client.
+$SIG{CHLD} = sub { };
 $SIG{PIPE} = 'IGNORE';
 umask 0177;
 my $own_text = read_file($0);
 load_table();
 @with_own_tmp = find_tmp_wrapper();
 # Sandboxes see the directory, and must not find the names of sites in it. Release 0.3 kept the counts there.
-mkdir "$directory/counts";
-chmod 0700, "$directory/counts";
+mkdir($_), chmod(0700, $_) for "$directory/counts", $spool_directory;
 opendir my $files, $directory or die "cannot read $directory: $!\n";
 /(.*)\.count\z/ and rename "$directory/$_", "$directory/counts/$1" for readdir $files;
 my $listener;
@@ -192,24 +399,27 @@ socket($listener, AF_UNIX, SOCK_STREAM, 0)
   && chmod(0666, "$directory/new.sock")
   && rename("$directory/new.sock", "$directory/submit.sock")
   or die "cannot listen in $directory: $!\n";
+my ($retry_pid, $retried_at, $pause) = (0, 0, 0);
 until ($signalled{QUIT}) {
-  vec(my $ready = '', fileno $listener, 1) = 1;
-  my $has_client = !%signalled && select($ready, undef, undef, 1) > 0;
+  # A node can lack IPv6, and another program can hold the port for a while.
+  $smtp_listeners{$_} //= listen_for_smtp($_, $smtp_port) for $smtp_port ? (AF_INET, AF_INET6) : ();
+  @listeners = ($listener, grep { $_ } values %smtp_listeners);
+  my $ready = '';
+  vec($ready, fileno $_, 1) = 1 for @listeners;
+  $ready = '' if %signalled || select($ready, undef, undef, 1) <= 0;
   if ($signalled{USR2} || ($signalled{HUP} && read_file($0) ne $own_text)) {
     $SIG{$_} = 'IGNORE' for qw(HUP USR2);
     exec '/usr/bin/perl', $0, $table_file or die "cannot restart: $!\n";
   }
-  load_table() if delete $signalled{HUP};
-  while ((my $pid = waitpid -1, POSIX::WNOHANG()) > 0) { delete $uid_of_pid{$pid} }
-  $has_client and accept my $connection, $listener or next;
-  my (undef, $uid) = unpack 'iI', getsockopt($connection, SOL_SOCKET, SO_PEERCRED);
-  next if !$sites{$uid} || (grep { $_ == $uid } values %uid_of_pid) >= $AT_ONCE;
-  my $pid = fork // next;
-  if ($pid == 0) {
-    close $listener;
-    serve($sites{$uid}, $connection);
-    exit;
+  ($table_id, $pause) = ('-', 0), load_table() if delete $signalled{HUP};
+  while ((my $pid = waitpid -1, POSIX::WNOHANG()) > 0) {
+    $pause = $ROUND_SECONDS if $? >> 8 == $HAS_SPOOLED;
+    $retry_pid = 0 if $pid == $retry_pid;
+    delete $uid_of_pid{$pid};
   }
-  $uid_of_pid{$pid} = $uid;
+  vec($ready, fileno $_, 1) and accept_client($_, $_ != $listener) for @listeners;
+  serve_waiting();
+  next if $retry_pid || abs(time - $retried_at) < $pause;
+  ($retry_pid, $retried_at, $pause) = (start_child(\&retry_spooled) // 0, time, $IDLE_ROUND_SECONDS);
 }
 unlink "$directory/submit.sock";

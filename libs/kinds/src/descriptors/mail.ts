@@ -1,4 +1,9 @@
-import { MAIL_DOMAINS_PER_SITE, MAIL_FORWARDERS_PER_SITE, MAILBOXES_PER_SITE } from '../mail-limits.js';
+import {
+  MAIL_DOMAINS_PER_SITE,
+  MAIL_FORWARDERS_PER_SITE,
+  MAILBOX_GENERATION_MAX,
+  MAILBOXES_PER_SITE,
+} from '../mail-limits.js';
 import { defineKind } from '../kind.js';
 
 export const mailService = defineKind({
@@ -46,6 +51,17 @@ export const mailService = defineKind({
       help: 'Gets the mail for postmaster and abuse, at the host name and in all domains whose sites do not use these names.',
       example: 'admin@hosting.example',
       default: '',
+    },
+    usesRspamdServices: {
+      type: 'boolean',
+      label: 'Use the services of rspamd.com',
+      help: 'They catch more spam, and get hashes of messages and links. They are free only for non-commercial use with fewer than 5,000 queries a day.',
+      default: false,
+      flags: {
+        on: ['--rspamd-services', 'let the spam filter use the lists of rspamd.com, under their terms'],
+        off: ['--no-rspamd-services', 'do not contact rspamd.com'],
+      },
+      isRare: true,
     },
   },
 });
@@ -142,6 +158,22 @@ export const mailbox = defineKind({
       label: 'Layout',
       help: 'How mail clients see a subfolder: Work.2026 with dots, Work/2026 with slashes, or INBOX.Work.2026 with cpanel. After a change, clients download their mail again.',
       default: 'dots',
+      isRare: true,
+    },
+    isSuspended: {
+      type: 'boolean',
+      label: 'Suspended',
+      help: 'A suspended mailbox receives mail, but nobody can log in to it.',
+      default: false,
+      flags: { on: ['--suspend', 'refuse logins, but keep receiving mail'], off: ['--resume', 'allow logins again'] },
+    },
+    generation: {
+      type: 'integer',
+      label: 'Generation',
+      help: 'Each new mailbox at an address is the next generation, and starts empty. Enter an earlier number to get the messages and webmail contacts of that mailbox back.',
+      min: 1,
+      max: MAILBOX_GENERATION_MAX,
+      nullMeans: 'automatic',
       isRare: true,
     },
   },

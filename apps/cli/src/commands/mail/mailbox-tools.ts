@@ -27,6 +27,7 @@ const ERASE_SECONDS = 3600;
 
 const USAGE_COLUMNS: readonly Column<Schemas['MailboxUsageView']>[] = [
   { heading: 'ADDRESS', cell: ({ address }) => address },
+  { heading: 'GENERATION', cell: ({ generation }) => generation },
   { heading: 'MESSAGES', cell: ({ messageCount }) => messageCount },
   { heading: 'SIZE', cell: ({ usedBytes }) => sizeText(usedBytes) },
   {
@@ -49,11 +50,19 @@ export function addMailboxTools(mailboxes: Command, sessionOf: SessionOf, prompt
     });
   mailboxes
     .command('erase <site> <address>')
-    .description('erase the messages that a removed mailbox has left')
-    .action(async (site: string, address: string, _options: object, command: Command) => {
+    .description('erase the messages and webmail contacts that a removed mailbox has left')
+    .option(
+      '--generation <number>',
+      'erase only this generation; the address may then have a newer mailbox',
+      wholeNumber,
+    )
+    .action(async (site: string, address: string, options: { generation?: number }, command: Command) => {
       const session = sessionOf(command);
       const params = { path: { id: (await siteOf(session, site)).body.id }, header: idempotent() };
-      const answer = await session.api.POST('/api/v1/sites/{id}/stored-mail/erase', { params, body: { address } });
+      const answer = await session.api.POST('/api/v1/sites/{id}/stored-mail/erase', {
+        params,
+        body: { address, ...options },
+      });
       const { operation } = unwrap(answer).body;
       if (operation !== null) await session.follow(operation, ERASE_SECONDS, { isBrief: session.printer.isBrief });
       session.printer.note(`Erased the messages of ${address}.`);

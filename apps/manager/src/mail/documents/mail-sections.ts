@@ -1,7 +1,14 @@
 import { Injectable } from '@nestjs/common';
 import { isIPv4 } from 'node:net';
 import type { EntityManager } from 'typeorm';
-import type { DocumentSections, MailSection, ServedMailbox, ServedMailDomain, ServedSite } from '#libs/contracts';
+import {
+  type DocumentSections,
+  type MailSection,
+  NO_LOGIN_HASH,
+  type ServedMailbox,
+  type ServedMailDomain,
+  type ServedSite,
+} from '#libs/contracts';
 import { clientNameOf, domainOf } from '#libs/mail';
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import type { DocumentSite } from '../../sites/documents/hosting-sections.js';
@@ -15,8 +22,12 @@ import { StoreEntity } from '../../storage/model/store.entity.js';
 import { isQueueHeld, readRecoveries } from '../../recovery/model/recovery.js';
 import { readHostKeys, toServedDkimKey } from '../model/dkim-keys.js';
 import { readPublicMailAddress } from '../model/mail-service.entity.js';
+import { SEALED } from '../../platform/secrets/seal-mark.js';
+import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
+import { generationOf } from '../model/mailbox-generations.js';
 import { listMailNodes } from '../model/mail-nodes.js';
-import { toReadableSection } from '../model/outdated-agents.js';
+import { lockLaterGenerations, toReadableSection } from '../model/outdated-agents.js';
+import { readRotatedSitesPassword } from '../model/sites-login.js';
 import { MailPlacements } from '../placement/mail-placements.js';
 
 /** Builds the sections for the nodes that may run the service. Secrets stay encrypted until it is sent. */
@@ -28,6 +39,7 @@ export class MailSections {
   constructor(
     private readonly snapshots: SiteSnapshots,
     private readonly placements: MailPlacements,
+    private readonly cipher: SecretCipher,
   ) {}
 
   async read(tx: EntityManager, context: SectionContext, isPublished: boolean): Promise<Map<string, DocumentSections>> {
@@ -39,25 +51,30 @@ export class MailSections {
     const [relay, issued] = [await readMailRelay(tx), await readServiceCertificate(tx, 'mail')];
     const appServers = machines.filter(({ roles }) => roles.includes('app-server'));
     const [keys, { contact = '' }] = [await readHostKeys(tx), service.spec];
+    const noLoginHash = SEALED + (await this.cipher.encryptRepeatably(NO_LOGIN_HASH));
+    const rotatedSitesPassword = await readRotatedSitesPassword(tx, this.cipher, machines);
     const mail: MailSection = {
       id: service.id,
       hostName,
       address,
       publicAddress: await readPublicMailAddress(tx, service.spec),
       ...(contact !== '' && { contact }),
+      ...(service.spec.usesRspamdServices === true && { usesRspamdServices: true }),
       ...(keys !== null && { dkimKeys: [keys.dkimKey, keys.nextDkimKey ?? []].flat().map(toServedDkimKey) }),
       store: { name: store.name, isOutside: store.kind === 'external' },
       queueUid,
       ...(isQueueHeld(await readRecoveries(tx)) && { isOnHold: true }),
       certificate: issued === null ? certificate : { certificatePem: issued.chain, keyPem: issued.key },
+      sitesCertificate: certificate,
       sitesPassword,
       // On the holder, sites connect from the service's own address.
       appServerAddresses: [
         address,
         ...appServers.flatMap(({ addresses }) => addresses.map((one) => one.address)).filter(isIPv4),
       ],
+      ...(rotatedSitesPassword !== undefined && { rotatedSitesPassword }),
       relay: relay === undefined ? null : toServedRelay(relay),
-      domains: await this.readDomains(tx),
+      domains: await this.readDomains(tx, noLoginHash),
     };
     const isFormer = (one: { readonly address: string }): boolean => one.address === formerAddress;
     const isFormerServed = context.nodeAddresses?.some(isFormer) === true;
@@ -66,7 +83,11 @@ export class MailSections {
         id,
         {
           mail: toReadableSection(
-            isFormerServed && addresses.some(isFormer) ? { ...mail, formerAddress } : mail,
+            lockLaterGenerations(
+              isFormerServed && addresses.some(isFormer) ? { ...mail, formerAddress } : mail,
+              messages,
+              noLoginHash,
+            ),
             messages,
           ),
           ...(id === placement.singleId && { singleMail: { prefixLength } }),
@@ -75,7 +96,7 @@ export class MailSections {
     );
   }
 
-  private async readDomains(tx: EntityManager): Promise<ServedMailDomain[]> {
+  private async readDomains(tx: EntityManager, noLoginHash: string): Promise<ServedMailDomain[]> {
     const sites = await this.snapshots.read(tx);
     const changed = sites.filter((site) => !this.domainsBySite.has(site));
     const ids = changed.map(({ id }) => id);
@@ -95,7 +116,9 @@ export class MailSections {
           ...(spec.dkimKey.selector !== undefined && { dkimSelector: spec.dkimKey.selector }),
           ...(spec.nextDkimKey !== undefined && { nextDkimKey: toServedDkimKey(spec.nextDkimKey) }),
           ...(spec.blockedAddresses?.[0] !== undefined && { blockedAddresses: [...spec.blockedAddresses] }),
-          mailboxes: mailboxesOf(site.id).filter(isOwn).map(toServedMailbox),
+          mailboxes: mailboxesOf(site.id)
+            .filter(isOwn)
+            .map((one) => toServedMailbox(one, noLoginHash)),
           forwarders: forwardersOf(site.id)
             .filter(isOwn)
             .map((one) => ({ address: one.name, destinations: [...one.spec.destinations] })),
@@ -113,13 +136,14 @@ export class MailSections {
   }
 }
 
-const toServedMailbox = ({ name, spec }: Mailbox): ServedMailbox => ({
+const toServedMailbox = ({ name, spec }: Mailbox, noLoginHash: string): ServedMailbox => ({
   address: name,
-  passwordHash: spec.password,
+  passwordHash: spec.isSuspended ? noLoginHash : spec.password,
   quotaMegabytes: spec.quotaMegabytes,
   recipientsPerHour: spec.recipientsPerHour,
   reply: spec.replyText.trim() === '' ? null : { subject: spec.replySubject, text: spec.replyText },
   ...(['slashes', 'cpanel'].includes(spec.layout) && { layout: spec.layout }),
+  ...(generationOf({ spec }) > 1 && { generation: generationOf({ spec }) }),
 });
 
 /** Lists for each site the domains for which its web servers answer the questions of mail clients. */

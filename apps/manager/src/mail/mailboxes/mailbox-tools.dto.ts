@@ -1,5 +1,8 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { IsInt, Max, Min } from 'class-validator';
 import { loginBlockLifting, mailboxAddress } from '#libs/contracts';
+import { MAILBOX_GENERATION_MAX } from '#libs/kinds';
+import { Optional } from '../../platform/http/bodies/text.js';
 import { IsText } from '../../platform/schemas/is-text.js';
 import { inAsciiForm } from '../address-input.js';
 
@@ -29,6 +32,10 @@ export class LiftLoginBlock {
 export class MailboxUsageView {
   address!: string;
 
+  /** Each new mailbox at an address is the next generation. */
+  @ApiProperty({ type: 'integer' })
+  generation!: number;
+
   @ApiProperty({ type: 'integer' })
   usedBytes!: number;
 
@@ -48,4 +55,12 @@ export class MailboxUsagesView {
 export class EraseMailbox {
   @IsText(inAsciiForm(mailboxAddress), 'former@shop.example')
   address!: string;
+
+  /** Without it, all generations are erased, and the address must have no mailbox. */
+  @ApiPropertyOptional({ type: 'integer', minimum: 1, maximum: MAILBOX_GENERATION_MAX })
+  @Optional()
+  @IsInt()
+  @Min(1)
+  @Max(MAILBOX_GENERATION_MAX)
+  generation?: number;
 }

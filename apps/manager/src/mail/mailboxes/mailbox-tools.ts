@@ -2,6 +2,7 @@ import { Injectable } from '@nestjs/common';
 import { type LoginBlocksAnswer, loginBlocksAnswer, mailboxUsageAnswer } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
+import { recordMailboxErasure } from '../../databases/model/webmail-erasures.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -10,13 +11,16 @@ import { Transactor } from '../../platform/database/transactor.js';
 import { assertNoMailImport, assertSiteIsIdle } from '../../site-imports/model/open-imports.js';
 import { assertNotStoppedByOperator } from '../../sites/core/granted-change.js';
 import { SitesService } from '../../sites/core/sites.service.js';
-import { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
-import { hasOutdatedAgent } from '../model/outdated-agents.js';
+import { generationOf } from '../model/mailbox-generations.js';
+import { hasOutdatedAgent, lacksGenerations } from '../model/outdated-agents.js';
 import { readMailObjects } from '../model/site-mail.js';
 import { MailTools } from '../service/mail-tools.js';
 import { MailConditions } from '../status/mail-conditions.js';
-import type { MailboxUsagesView } from './mailbox-tools.dto.js';
+import type { EraseMailbox, MailboxUsagesView, MailboxUsageView } from './mailbox-tools.dto.js';
+
+const tooOld = ({ name }: ReportingNode): DomainError =>
+  new DomainError('conflict', `The agent on ${name} is too old for this.`, { hint: 'Update that agent.' });
 
 /** Has the node that serves mail measure and erase mailboxes, and list and lift the blocks of logins. */
 @Injectable()
@@ -34,7 +38,7 @@ export class MailboxTools {
   async requireHolder(): Promise<ReportingNode> {
     const node = await this.conditions.requireHolder();
     if (!hasOutdatedAgent(node)) return node;
-    throw new DomainError('conflict', `The agent on ${node.name} is too old for this.`, { hint: 'Update that agent.' });
+    throw tooOld(node);
   }
 
   async listBlocks(actor: Actor): Promise<LoginBlocksAnswer> {
@@ -52,21 +56,34 @@ export class MailboxTools {
     const title = `Measure the mailboxes of ${site}`;
     const question = { type: 'mail.measure-mailboxes', payload: { siteId }, title } as const;
     const answer = mailboxUsageAnswer.parse(await this.tools.ask(actor, await this.requireHolder(), question));
-    const measured = new Map(answer.mailboxes.map((usage) => [usage.address, usage]));
-    const present = (await readMailObjects(this.transactor.reader, 'mailbox', [siteId]))(siteId);
-    const quotas = new Map(present.map(({ name, spec }) => [name, spec.quotaMegabytes]));
-    const mailboxes = [...new Set([...quotas.keys(), ...measured.keys()])].sort().map((address) => ({
-      ...(measured.get(address) ?? { address, usedBytes: 0, messageCount: 0 }),
-      quotaMegabytes: quotas.get(address) ?? null,
-    }));
+    const rows = new Map<string, MailboxUsageView>();
+    for (const { generation = 1, ...usage } of answer.mailboxes)
+      rows.set(`${usage.address} ${generation}`, { ...usage, generation, quotaMegabytes: null });
+    for (const mailbox of (await readMailObjects(this.transactor.reader, 'mailbox', [siteId]))(siteId)) {
+      const [address, generation] = [mailbox.name, generationOf(mailbox)];
+      const { usedBytes = 0, messageCount = 0 } = rows.get(`${address} ${generation}`) ?? {};
+      rows.set(`${address} ${generation}`, {
+        address,
+        generation,
+        usedBytes,
+        messageCount,
+        quotaMegabytes: mailbox.spec.quotaMegabytes,
+      });
+    }
+    const mailboxes = [...rows.values()].sort(
+      (a, b) => a.address.localeCompare(b.address) || a.generation - b.generation,
+    );
     return { mailboxes };
   }
 
-  async erase(actor: Actor, siteId: string, address: string): Promise<ChangeResult<SiteEntity>> {
+  async erase(actor: Actor, siteId: string, { address, generation }: EraseMailbox): Promise<ChangeResult<SiteEntity>> {
     const site = await this.sites.getUnarchived(siteId);
     if (site.state === 'suspended') assertNotStoppedByOperator(actor, site, 'erase its mail');
     const node = await this.requireHolder();
-    const [action, title] = ['site.erase-mail', `Erase the messages of ${address}`];
+    const isOld = lacksGenerations(node);
+    if (isOld && (generation ?? 1) > 1) throw tooOld(node);
+    const payload = { siteId, address, ...(generation !== undefined && !isOld && { generation }) };
+    const [action, title] = ['site.erase-mail', `Erase the messages and contacts of ${address}`];
     const subject = { type: 'site', id: siteId, name: site.name };
     const result = await this.changes.applyAll({
       actor,
@@ -78,14 +95,25 @@ export class MailboxTools {
         await lockUntilCommit(tx, 'hosting');
         await assertSiteIsIdle(tx, site);
         await assertNoMailImport(tx, site);
-        if (await tx.existsBy(SiteObjectEntity, { siteId, kind: 'mailbox', name: address }))
-          throw new DomainError('conflict', `The mailbox ${address} still exists.`, { hint: 'Remove it first.' });
+        const present = (await readMailObjects(tx, 'mailbox', [siteId]))(siteId).find(({ name }) => name === address);
+        if (present !== undefined && [undefined, generationOf(present)].includes(payload.generation))
+          throw new DomainError('conflict', `The mailbox ${address} still exists.`, {
+            hint: 'Remove it first, or name an earlier generation.',
+          });
       },
-      changes: [{ action, work: () => Promise.resolve({ subject, before: null, after: { address }, object: site }) }],
+      changes: [
+        {
+          action,
+          work: async (tx) => {
+            await recordMailboxErasure(tx, payload);
+            return { subject, before: null, after: { address, generation }, object: site };
+          },
+        },
+      ],
       announce: async (tx, operationId) => {
         const target = { machineId: node.id, machineName: node.name, operationId };
         const step = { name: `erase:${node.name}`, title };
-        await this.outbox.add(tx, { ...target, step, type: 'mail.erase-mailbox', payload: { siteId, address } });
+        await this.outbox.add(tx, { ...target, step, type: 'mail.erase-mailbox', payload });
         return 1;
       },
     });

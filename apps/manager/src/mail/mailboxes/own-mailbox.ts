@@ -83,6 +83,7 @@ export class OwnMailboxes {
     this.guesses.forget(key);
     if (site.state === 'suspended' || site.state === 'archived')
       throw new DomainError('forbidden', 'The site of this mailbox is suspended or deleted.');
+    if (mailbox.spec.isSuspended) throw new DomainError('forbidden', 'The mailbox is suspended.');
     return mailbox;
   }
 
@@ -91,7 +92,8 @@ export class OwnMailboxes {
     const work: typeof change.work = async (tx) => {
       await lockUntilCommit(tx, 'hosting');
       // The site's owner may have just replaced a stolen password.
-      if ((await this.mailboxes.get(id, tx)).spec.password !== password) throw wrongLogin();
+      const now = (await this.mailboxes.get(id, tx)).spec;
+      if (now.password !== password || now.isSuspended) throw wrongLogin();
       return change.work(tx);
     };
     return (await this.changes.apply({ ...change, work })).object;

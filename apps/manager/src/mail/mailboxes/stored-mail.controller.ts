@@ -32,7 +32,7 @@ export class StoredMailController {
     return this.tools.measure(actor, id);
   }
 
-  /** Erases the messages that a deleted mailbox has left. Only a backup can bring them back. */
+  /** Erases the messages and webmail contacts that a deleted mailbox has left. Only a backup can bring the messages back. */
   @Post('erase')
   @HttpCode(202)
   @Creates('not-found', 'conflict', 'node-unreachable')
@@ -44,7 +44,7 @@ export class StoredMailController {
     @PreferWait() waitSeconds: number,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<OperationAnswer<SiteView>> {
-    const result = await this.tools.erase(actor, id, input.address);
+    const result = await this.tools.erase(actor, id, input);
     return this.answers.respond(reply, result, { waitSeconds, view: (site) => this.views.view(site) });
   }
 }

@@ -1,3 +1,4 @@
+import { X509Certificate } from 'node:crypto';
 import { Entity, type EntityManager } from 'typeorm';
 import { MAIL_PORTS, type ServedMailRelay, SITES_LOGIN } from '#libs/contracts';
 import { SpecEntity } from '../../changes/kinds/spec.entity.js';
@@ -10,6 +11,7 @@ export interface MailServiceSpec {
   readonly publicAddress?: string;
   /** Gets the mail for postmaster and abuse. Empty or missing if there is none. */
   readonly contact?: string;
+  readonly usesRspamdServices?: boolean;
   /** The id of the store that has the queue. The manager adds the fields below. */
   readonly store: string;
   /** Null if the address is a node's own. The service then runs on that node only. */
@@ -17,7 +19,7 @@ export interface MailServiceSpec {
   /** The node address from which the service has moved. */
   readonly formerAddress?: string | undefined;
   readonly queueUid: number;
-  /** Self-signed, for use until a CA has issued one. The key is encrypted. */
+  /** Self-signed, for the app servers, and for all clients until a CA has issued one. The key is encrypted. */
   readonly certificate: { readonly certificatePem: string; readonly keyPem: string };
   /** Encrypted. The app servers log in with it. */
   readonly sitesPassword: string;
@@ -45,11 +47,15 @@ export async function readPublicMailAddress(tx: EntityManager, spec: MailService
 }
 
 /** Describes the service as the relay through which the sites send mail. */
-export const toOwnRelay = ({ address, hostName, sitesPassword }: MailServiceSpec): ServedMailRelay => ({
+export const toOwnRelay = (
+  { address, hostName, sitesPassword, certificate }: MailServiceSpec,
+  isPinned: boolean,
+): ServedMailRelay => ({
   host: address,
   port: MAIL_PORTS.submission,
   encryption: 'starttls',
   login: { user: SITES_LOGIN, password: sitesPassword },
   sender: '',
   ownHostName: hostName,
+  ...(isPinned && { certificateSha256: new X509Certificate(certificate.certificatePem).fingerprint256 }),
 });

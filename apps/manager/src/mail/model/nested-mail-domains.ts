@@ -1,6 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
 import { rowsOf } from '../../platform/database/rows-of.js';
+import { isProvenRow } from '../../sites/model/proven-domains.js';
 
 /** The SQL condition that the mail domain `m` is at or below the domain in this column, which may be a wildcard. */
 const isAtOrBelow = (column: string): string =>
@@ -19,7 +20,7 @@ export async function assertNoNestedMailDomain(tx: EntityManager, added: readonl
      JOIN site_domain own ON own.site_id = m.site_id AND own.domain = m.name
      JOIN unnest($1::text[]) added ON ${isAtOrBelow('added')}
      JOIN site_domain other ON other.site_id <> m.site_id AND ${isAtOrBelow('other.domain')}
-     WHERE m.kind = 'mail-domain' AND added IN (m.name, other.domain)
+     WHERE m.kind = 'mail-domain' AND added IN (m.name, other.domain) AND ${isProvenRow('other')}
        AND NOT ${areInOneAccount('m.site_id', 'other.site_id')} LIMIT 1`,
     [added],
   );

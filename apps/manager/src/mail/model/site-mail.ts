@@ -15,7 +15,7 @@ export interface MailDomain extends SiteObjectEntity {
   };
 }
 
-/** Its name is its address, and its password is an encrypted hash. Objects of release 0.3 lack `layout`. */
+/** Its name is its address, and its password is an encrypted hash. Older objects lack `layout`, `isSuspended` and `generation`. */
 export interface Mailbox extends SiteObjectEntity {
   spec: SpecOf<KindOf<'mailbox'>>;
 }

@@ -12,6 +12,7 @@ import { areInOneAccount } from '../model/nested-mail-domains.js';
 import { type MailDomain, readMailObjects } from '../model/site-mail.js';
 import { ASK_AN_OPERATOR } from '../../sites/core/granted-change.js';
 import { withParents } from '../../sites/core/public-suffixes.js';
+import { isProvenRow } from '../../sites/model/proven-domains.js';
 import { SiteEntity } from '../../sites/model/site.entity.js';
 import { findSite } from '../../sites/objects/owning-site.js';
 import type { FormerObject } from '../../sites/objects/site-objects.js';
@@ -22,7 +23,7 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import type { Precondition } from '../../platform/http/headers/etag.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { noMailService } from '../status/mail-conditions.js';
-import { assertDomainIsProven } from './domain-proof.js';
+import { assertDomainIsProven } from '../../sites/core/mail-domain-proof.js';
 import { MailStatuses } from './mail-statuses.js';
 import { mailDomainApi, type MailDomainStatusView } from './mail-objects.dto.js';
 import { NamedByAddress } from './named-by-address.js';
@@ -111,8 +112,8 @@ export class MailDomains extends NamedByAddress<MailDomain> {
     if (domain.length > DOMAIN_MAX_LENGTH) throw invalidInput([{ pointer: '/name', message: DOMAIN_TOO_LONG }]);
     const related = await rowsOf<{ domain: string; siteId: string }>(
       tx,
-      `SELECT domain, site_id AS "siteId" FROM site_domain WHERE ltrim(domain, '*.') = ANY ($1)
-         AND (site_id = $2 OR NOT ${areInOneAccount('site_id', '$2')})`,
+      `SELECT domain, site_id AS "siteId" FROM site_domain d WHERE ltrim(domain, '*.') = ANY ($1)
+         AND (site_id = $2 OR (${isProvenRow('d')} AND NOT ${areInOneAccount('site_id', '$2')}))`,
       [withParents(domain), siteId],
     );
     if (!related.some((one) => one.siteId === siteId && one.domain === domain))

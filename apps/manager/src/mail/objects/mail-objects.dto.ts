@@ -81,7 +81,7 @@ export const mailboxApi: KindApi = {
   }),
   refusals: ['conflict'],
   summaries: {
-    create: 'Adds a mailbox. Its name is its address.',
+    create: 'Adds a mailbox. Its name is its address. It starts empty, also if the address has had a mailbox before.',
     remove: "Deletes a mailbox. Its messages stay in the site's directory until they are erased.",
   },
 };

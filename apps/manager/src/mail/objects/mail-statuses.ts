@@ -1,12 +1,20 @@
 import { Injectable } from '@nestjs/common';
 import { type EntityManager, In } from 'typeorm';
+import { DEFAULT_SITE_LIMITS } from '#libs/contracts';
 import { isInZone, toRelative } from '#libs/dns';
-import { domainOf, listMailRecords, planRoutes } from '#libs/mail';
+import { domainOf, listMailRecords, mayForward, planHeldRoutes } from '#libs/mail';
 import type { ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
 import { type PlacedZone, readZonesOfSites } from '../../dns/dns-zone.js';
-import { findMailObstacle, type MailDomain, readMailObjects } from '../model/site-mail.js';
+import {
+  findMailObstacle,
+  type Mailbox,
+  type MailDomain,
+  type MailForwarder,
+  readMailObjects,
+} from '../model/site-mail.js';
 import type { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
 import { SiteEntity } from '../../sites/model/site.entity.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { Clock } from '../../platform/config/clock.js';
 import { readClientNameStatuses } from './client-name-statuses.js';
@@ -15,6 +23,7 @@ import type { MailAddressStatusView, MailDomainStatusView } from './mail-objects
 import { type MailCondition, MailConditions, noMailService } from '../status/mail-conditions.js';
 
 const down = (reason: string): ServerCondition => ({ state: 'down', reason });
+const degraded = (reason: string): ServerCondition => ({ state: 'degraded', reason });
 const siteIdsOf = (rows: readonly SiteObjectEntity[]): string[] => [...new Set(rows.map(({ siteId }) => siteId))];
 
 /** Reads whether the domains, mailboxes and forwarders of sites get their mail. */
@@ -30,17 +39,22 @@ export class MailStatuses {
     const { reader } = this.transactor;
     const service = await this.conditions.read();
     const hostName = service?.service.spec.hostName ?? '';
-    const judge = await readJudge(reader, rows, service);
+    const sites = await readSites(reader, rows);
+    const judge = createJudge(sites, service);
     const zones = await readZonesOfSites(reader, siteIdsOf(rows));
     const clientNameOf = await readClientNameStatuses(reader, rows, service?.service.spec, this.clock.now());
     return (row) => {
-      const condition = judge(row);
+      const judged = judge(row);
+      const isSuspended = judged.state === 'up' && sites.get(row.siteId)?.state === 'suspended';
+      const condition = isSuspended
+        ? degraded('The site is suspended, so it sends no mail, and nobody can log in.')
+        : judged;
       const detour =
         condition.state === 'up' && row.spec.acceptsMail ? describeOwnExchanger(row, zones, hostName) : null;
       const { records: ofClients, clientCertificate } = clientNameOf(row);
       const records = [...listMailRecords(row.name, row.spec, hostName), ...ofClients];
       return {
-        ...(detour === null ? condition : { state: 'degraded', reason: detour }),
+        ...(detour === null ? condition : degraded(detour)),
         hostName,
         records,
         clientCertificate,
@@ -51,57 +65,100 @@ export class MailStatuses {
   async readOfAddresses(rows: readonly SiteObjectEntity[]): Promise<(row: SiteObjectEntity) => MailAddressStatusView> {
     const { reader } = this.transactor;
     const service = await this.conditions.read();
-    const judge = await readJudge(reader, rows, service);
-    const routing = await readRouting(reader, siteIdsOf(rows));
+    const sites = await readSites(reader, rows);
+    const judge = createJudge(sites, service);
+    const routing = await readRouting(reader, sites);
     return (row) => {
       const condition = judge(row);
-      const { accepted, routes } = routing.get(row.siteId) ?? {};
-      if (condition.state !== 'up') return condition;
-      if (accepted?.has(domainOf(row.name)) !== true)
+      const ofSite = routing.get(row.siteId);
+      if (condition.state !== 'up' || ofSite === undefined) return condition;
+      if (!ofSite.accepted.has(domainOf(row.name)))
         return down(`The cluster does not accept mail for ${domainOf(row.name)}.`);
-      const isDeadEnd = row.kind === 'mail-forwarder' && routes?.has(row.name) !== true;
-      if (isDeadEnd) return down('None of its destinations exists.');
-      return (service?.holder && findAddressFault(row, service.holder)) ?? condition;
+      const forwarding = row.kind === 'mail-forwarder' ? judgeForwarder(row as MailForwarder, ofSite) : null;
+      const fault = forwarding ?? (service?.holder && findAddressFault(row, service.holder));
+      if (fault) return fault;
+      const isLocked = row.kind === 'mailbox' && (row as Mailbox).spec.isSuspended;
+      const suspended = row.kind === 'mailbox' && ofSite.isSuspended ? 'site' : isLocked ? 'mailbox' : null;
+      return suspended === null
+        ? condition
+        : degraded(`The ${suspended} is suspended. Mail arrives, but nobody can log in.`);
     };
   }
 }
 
-/** Returns a function that judges an object by its site and by the service. A missing standby is not its concern. */
-async function readJudge(
-  tx: EntityManager,
-  rows: readonly SiteObjectEntity[],
-  service: MailCondition | null,
-): Promise<(row: SiteObjectEntity) => ServerCondition> {
-  const sites = new Map((await tx.findBy(SiteEntity, { id: In(siteIdsOf(rows)) })).map((site) => [site.id, site]));
-  return ({ siteId, name }) => {
-    const site = sites.get(siteId) ?? { state: 'archived', domains: [] };
-    const obstacle = findMailObstacle(domainOf(name), site);
-    if (obstacle !== null || service === null) return down(obstacle ?? noMailService().message);
-    if (service.holder === null) return { state: service.state, reason: service.reason };
-    if (site.state === 'suspended')
-      return { state: 'degraded', reason: 'The site is suspended. Mail arrives, but nobody can log in.' };
-    return { state: 'up', reason: '' };
-  };
+type Sites = ReadonlyMap<string, SiteEntity>;
+
+interface Routing extends ReturnType<typeof planHeldRoutes> {
+  readonly accepted: ReadonlySet<string>;
+  readonly isSuspended: boolean;
+  /** Why the site's forwarders send nothing to other servers, or null. */
+  readonly stop: string | null;
+  /** The domains of all sites whose mail stays in the cluster. */
+  readonly local: ReadonlySet<string>;
 }
 
-async function readRouting(
-  tx: EntityManager,
-  siteIds: readonly string[],
-): Promise<Map<string, { accepted: Set<string>; routes: ReturnType<typeof planRoutes> }>> {
+const readSites = async (tx: EntityManager, rows: readonly SiteObjectEntity[]): Promise<Sites> =>
+  new Map((await tx.findBy(SiteEntity, { id: In(siteIdsOf(rows)) })).map((site) => [site.id, site]));
+
+/** Returns a function that judges an object by its site and by the service. A missing standby is not its concern. */
+const createJudge =
+  (sites: Sites, service: MailCondition | null) =>
+  ({ siteId, name }: SiteObjectEntity): ServerCondition => {
+    const obstacle = findMailObstacle(domainOf(name), sites.get(siteId) ?? { state: 'archived', domains: [] });
+    if (obstacle !== null || service === null) return down(obstacle ?? noMailService().message);
+    return service.holder === null ? { state: service.state, reason: service.reason } : { state: 'up', reason: '' };
+  };
+
+function judgeForwarder({ name, spec }: MailForwarder, routing: Routing): ServerCondition | null {
+  const { routes, heldAddresses, stop, local } = routing;
+  const leaves = spec.destinations.some((destination) => !local.has(domainOf(destination)));
+  if (stop !== null && heldAddresses.includes(name)) return down(`${stop}, so senders are asked to try again later.`);
+  if (!routes.has(name)) return down('None of its destinations exists.');
+  return stop !== null && leaves ? degraded(`${stop}. Only its destinations in the cluster get the mail.`) : null;
+}
+
+async function readRouting(tx: EntityManager, sites: Sites): Promise<Map<string, Routing>> {
+  const siteIds = [...sites.keys()];
   const domainsOf = await readMailObjects(tx, 'mail-domain', siteIds);
   const mailboxesOf = await readMailObjects(tx, 'mailbox', siteIds);
   const forwardersOf = await readMailObjects(tx, 'mail-forwarder', siteIds);
+  const stops = new Map([...sites.values()].map((site) => [site.id, describeStop(site)]));
+  const local = new Set([...stops.values()].some((stop) => stop !== null) ? await readAcceptingDomains(tx) : []);
   return new Map(
-    siteIds.map((id) => {
+    [...sites.values()].map(({ id, state }) => {
       const accepted = new Set(domainsOf(id).flatMap(({ name, spec }) => (spec.acceptsMail ? name : [])));
       const forwarders = forwardersOf(id).map(({ name, spec }) => ({
         address: name,
         destinations: [...spec.destinations],
       }));
-      const mailboxes = mailboxesOf(id).map(({ name }) => name);
-      return [id, { accepted, routes: planRoutes(accepted, mailboxes, forwarders) }];
+      const stop = stops.get(id) ?? null;
+      // The addresses of other sites are taken to exist.
+      const ofOthers = forwarders
+        .flatMap(({ destinations }) => destinations)
+        .filter((to) => local.has(domainOf(to)) && !accepted.has(domainOf(to)));
+      const mailboxes = [...mailboxesOf(id).map(({ name }) => name), ...ofOthers];
+      const planned = planHeldRoutes(
+        new Set([...accepted, ...ofOthers.map(domainOf)]),
+        stop === null ? new Set() : accepted,
+        mailboxes,
+        forwarders,
+      );
+      return [id, { ...planned, accepted, isSuspended: state === 'suspended', stop, local }];
     }),
   );
+}
+
+function describeStop({ state, limits }: SiteEntity): string | null {
+  const isSuspended = state === 'suspended';
+  if (mayForward({ isSuspended, recipientsPerHour: limits.mailsPerHour ?? DEFAULT_SITE_LIMITS.mailsPerHour }))
+    return null;
+  return isSuspended ? 'The site is suspended' : 'The site may send no mail';
+}
+
+async function readAcceptingDomains(tx: EntityManager): Promise<string[]> {
+  const sql = `SELECT name FROM site_object o JOIN site_domain d ON d.site_id = o.site_id AND d.domain = o.name
+    WHERE kind = 'mail-domain' AND (spec ->> 'acceptsMail')::boolean`;
+  return (await rowsOf<{ name: string }>(tx, sql)).map(({ name }) => name);
 }
 
 /** An imported zone keeps its MX records, which then hide the one that leads here. */

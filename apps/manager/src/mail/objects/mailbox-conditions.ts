@@ -21,5 +21,5 @@ export function findAddressFault(row: SiteObjectEntity, holder: ReportingNode): 
   const advice = 'Delete messages, or raise the quota.';
   return share < 1
     ? { state: 'degraded', reason: `${usage}. ${advice}` }
-    : { state: 'down', reason: `${usage}, so it refuses mail. ${advice}` };
+    : { state: 'down', reason: `${usage}, so senders are asked to try again later. ${advice}` };
 }

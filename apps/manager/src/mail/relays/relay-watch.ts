@@ -37,11 +37,13 @@ export class MailRelayWatch extends BackgroundLoop {
     const failing = (await this.reports.readAll()).filter(({ report }) => report?.php?.mailProblem !== undefined);
     const problem = failing[0]?.report?.php?.mailProblem;
     if (problem === undefined) return null;
+    const count = failing.reduce((sum, { report }) => sum + (report?.php?.waitingMails ?? 0), 0);
+    const waiting = count === 0 ? '' : ` (waiting messages: ${count})`;
     return {
       code: CODE,
       severity: 'warning',
       subject: { type: service === undefined ? 'mail-relay' : 'mail-service', id: relay.id, name: relay.name },
-      message: `Sites cannot send mail on ${namesIn(failing)}: ${problem}`,
+      message: `Sites cannot send mail on ${namesIn(failing)}${waiting}: ${problem}`,
       hint: 'Check the mail relay or mail service under Mail → Service and relay, and that the app servers can reach it.',
     };
   }

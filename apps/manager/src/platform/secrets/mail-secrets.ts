@@ -13,8 +13,12 @@ const inDkimKey = (key: ServedDkimKey, change: Change): ServedDkimKey => ({ ...k
 export const inMail = (section: MailSection, change: Change): MailSection => ({
   ...section,
   certificate: { ...section.certificate, keyPem: change(section.certificate.keyPem) },
+  ...(section.sitesCertificate && {
+    sitesCertificate: { ...section.sitesCertificate, keyPem: change(section.sitesCertificate.keyPem) },
+  }),
   sitesPassword: change(section.sitesPassword),
   ...(section.dkimKeys && { dkimKeys: section.dkimKeys.map((key) => inDkimKey(key, change)) }),
+  ...(section.rotatedSitesPassword !== undefined && { rotatedSitesPassword: change(section.rotatedSitesPassword) }),
   relay: section.relay && inRelay(section.relay, change),
   domains: section.domains.map((domain) => ({
     ...domain,

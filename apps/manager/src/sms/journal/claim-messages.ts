@@ -9,8 +9,11 @@ const IS_OPEN = `EXISTS (SELECT FROM sms.gateway WHERE machine_id = $1 AND epoch
 /** `knowsOptions` is the parameter that says whether the gateway can send messages with options. */
 const isFree = (knowsOptions: string): string =>
   `state = 'queued' AND epoch IS NULL AND expires_at > now() AND (options IS NULL OR ${knowsOptions})`;
+/** The manager hands its alarms to a gateway. It stores all its other messages itself. */
+const IS_ALARM = `(via = 'manager' AND (history[1]).machine_id IS NOT NULL)`;
 const COLUMNS = `message.id, account_id AS "accountId", class, sender AS "from", recipient AS "to", body AS text, encoding,
-  part, parts, state, message.link_id AS "linkId", attempts, options,
+  part, parts, state, message.link_id AS "linkId", attempts, options, ${IS_ALARM} AS "isAlarm",
+  via <> 'keyword' AND EXISTS (SELECT FROM sms.opt_out WHERE number = message.recipient) AS "isOptedOut",
   CASE WHEN part_ids IS NOT NULL THEN json_build_object('linkId', part_link_id, 'partIds', part_ids) END AS progress,
   greatest(0, extract(epoch FROM expires_at - now()) * 1000)::bigint AS "validForMs"`;
 

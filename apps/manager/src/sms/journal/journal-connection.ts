@@ -34,7 +34,7 @@ class NotAGateway extends Error {}
 
 /** The connection of one gateway. The client certificate identifies its node. */
 export class JournalConnection {
-  private readonly machineId: string;
+  readonly machineId: string;
   private readonly reader = new FrameReader();
   private session: GatewaySession | null = null;
 

@@ -37,7 +37,8 @@ const RENEW_MS = 60_000;
 export class JournalServer {
   private readonly handler: JournalHandler;
   private readonly timers: NodeJS.Timeout[] = [];
-  private readonly sockets = new Set<TLSSocket>();
+  /** The open connections, each with the id of its node. */
+  private readonly sockets = new Map<TLSSocket, string>();
   private server: Server | undefined;
   private sweptMs = performance.now();
   private strayMs = performance.now();
@@ -81,10 +82,15 @@ export class JournalServer {
 
   async stop(): Promise<void> {
     for (const timer of this.timers) clearInterval(timer);
-    for (const socket of this.sockets) socket.destroy();
+    for (const socket of this.sockets.keys()) socket.destroy();
     const { server } = this;
     if (server !== undefined) await new Promise((resolve) => server.close(resolve));
     await this.sweeping;
+  }
+
+  /** `mayJoin` is asked only when a session opens, so a removed node could otherwise keep using its connection. */
+  disconnect(machineIds: readonly string[]): void {
+    for (const [socket, machineId] of this.sockets) if (machineIds.includes(machineId)) socket.destroy();
   }
 
   private complain(complaint: string): void {
@@ -92,14 +98,14 @@ export class JournalServer {
   }
 
   private acceptConnection(socket: TLSSocket): void {
-    this.sockets.add(socket);
     socket.on('close', () => this.sockets.delete(socket));
-    new JournalConnection(socket, {
+    const { machineId } = new JournalConnection(socket, {
       handler: this.handler,
       leaseMs: this.leaseMs,
       mayJoin: this.options.mayJoin,
       complain: (complaint) => this.complain(complaint),
     });
+    this.sockets.set(socket, machineId);
   }
 
   /**

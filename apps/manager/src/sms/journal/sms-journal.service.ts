@@ -2,6 +2,8 @@ import { Inject, Injectable } from '@nestjs/common';
 import { ulid } from 'ulid';
 import type pg from 'pg';
 import { ClusterCertificates } from '../../fleet/certificates/cluster-certificates.js';
+import { readRemovedNodeIds } from '../../fleet/machines/removed-nodes.js';
+import { Transactor } from '../../platform/database/transactor.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Clock } from '../../platform/config/clock.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
@@ -32,6 +34,7 @@ export class SmsJournal extends BackgroundLoop {
     @Inject(MANAGER_CONFIG) private readonly config: ManagerConfig,
     private readonly certificates: ClusterCertificates,
     private readonly clock: Clock,
+    private readonly transactor: Transactor,
   ) {
     super(INTERVAL_MS, 0, 'SMS gateways');
     this.pool = journalPool({ Client: databaseClient(config.database), idleTimeoutMillis: IDLE_CONNECTION_MS });
@@ -51,6 +54,7 @@ export class SmsJournal extends BackgroundLoop {
   protected async work(): Promise<void> {
     if (this.config.journalPort === 0) return;
     this.server ??= await this.open();
+    this.server.disconnect(await readRemovedNodeIds(this.transactor.reader));
     this.hasGateways = (await this.pool.query(ANY_GATEWAY)).rows.length > 0;
     const isRemovalDue = (): boolean => performance.now() - this.removedMs >= REMOVE_MS;
     this.sleepUntilChanged(['machine'], isRemovalDue);

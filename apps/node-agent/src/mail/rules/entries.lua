@@ -1,5 +1,5 @@
 -- Reads the files in which the agent describes the service. They are read for each message, because a reload of rspamd
--- takes many seconds and resets the counts of recipients.
+-- takes many seconds.
 local ucl = require 'ucl'
 
 local directory = rspamd_config:get_all_opt('directorate').directory

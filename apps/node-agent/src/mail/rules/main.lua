@@ -5,16 +5,21 @@
 package.path = package.path .. ';' .. rspamd_config:get_all_opt('directorate').directory .. '/?.lua'
 
 local logger = require 'rspamd_logger'
+local bodies = require 'directorate-bodies'
 local entries = require 'directorate-entries'
 local incoming = require 'directorate-incoming'
+local nesting = require 'directorate-nesting'
 local recipients = require 'directorate-recipients'
 local signing = require 'directorate-signing'
 local submitted = require 'directorate-submitted'
+local watchdog = require 'directorate-watchdog'
+require 'directorate-feeds'
 
 local MARKING_ACTIONS = { ['add header'] = true, ['rewrite subject'] = true }
 local REFUSING_ACTIONS = { reject = true, ['soft reject'] = true }
 -- Above the rule of rspamd that removes dots and tags from addresses.
 local FIRST_PRIORITY = 20
+local TOO_NESTED = 'directorate-is-too-nested'
 
 -- What Postfix itself sends. It must never be refused, so it is neither scanned nor counted.
 local bounce = {
@@ -25,13 +30,31 @@ local bounce = {
   end,
 }
 
+local function is_bounce(task)
+  return tostring(task:get_request_header('MTA-Name')) == entries.read_service().bounceDaemonName
+end
+
+-- Runs before rspamd parses the message. A refusal does not stop the parser, so the parser gets another message.
+local function screen(task)
+  watchdog.restart()
+  if is_bounce(task) then return end
+  local text = tostring(task:get_content())
+  if nesting.is_excessive(text) then
+    -- The parser empties the cache of the task.
+    task:get_mempool():set_variable(TOO_NESTED, 'yes')
+    task:set_message('Subject: refused\r\n\r\n')
+    task:set_flag('message_rewrite', false)
+  elseif task:get_user() then
+    bodies.prepare(task, text)
+  end
+end
+
 local function read_message(task)
   local login, sender = task:get_user(), (task:get_from('smtp') or {})[1]
-  local is_bounce = tostring(task:get_request_header('MTA-Name')) == entries.read_service().bounceDaemonName
   local authors = task:get_from('mime') or {}
   for _, author in ipairs(authors) do author.domain = author.domain:lower():gsub('%.$', '') end
   return {
-    rules = is_bounce and bounce or login and submitted or incoming,
+    rules = is_bounce(task) and bounce or login and submitted or incoming,
     login = login and login:lower(),
     sender = sender and sender.addr ~= '' and sender or nil,
     authors = authors,
@@ -40,6 +63,9 @@ local function read_message(task)
 end
 
 local function check(task)
+  if task:get_mempool():has_variable(TOO_NESTED) then
+    return 'reject', 'The message has too many nested messages'
+  end
   local message = read_message(task)
   if not message.recipients then return 'reject', 'The return address is not valid, or has expired' end
   local action, reason = message.rules.check(task, message)
@@ -72,6 +98,7 @@ local function register(symbol, step)
   rspamd_config:register_symbol(symbol)
 end
 
+register({ name = 'DIRECTORATE_SCREEN', type = 'connfilter' }, screen)
 register({ name = 'DIRECTORATE_CHECK', type = 'prefilter', priority = FIRST_PRIORITY }, check)
 register({ name = 'DIRECTORATE_AUTHENTICATE', type = 'callback' }, authenticate)
 register({ name = 'DIRECTORATE_FINISH', type = 'postfilter' }, finish)

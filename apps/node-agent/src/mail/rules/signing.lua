@@ -12,6 +12,14 @@ local NAME_MAX_CHARACTERS = 60
 local WORD_MAX_BYTES = 45
 local signing = {}
 
+-- rspamd before 4.1.0 loses the order in which its ARC module adds the three headers, and Microsoft 365 accepts a seal
+-- only in that order. Separate changes keep theirs.
+local modify_headers = lua_mime.modify_headers
+lua_mime.modify_headers = function(task, changes, ...)
+  if not changes.order or changes.remove then return modify_headers(task, changes, ...) end
+  for _, name in ipairs(changes.order) do modify_headers(task, { add = { [name] = changes.add[name] } }, ...) end
+end
+
 function signing.is_at_or_below(domain, parent) return ('.' .. domain):sub(-#parent - 1) == '.' .. parent end
 
 -- Whether DMARC accepts a result for one domain as proof of the other.

@@ -28,7 +28,7 @@ const PAGES = {
   // Laravel and Symfony Mailer do this by default.
   'smtp.php': String.raw`<?php
     $sendmail = proc_open("/usr/sbin/sendmail -bs -i", [["pipe", "r"], ["pipe", "w"]], $pipes);
-    $lines = ["EHLO shop", "MAIL FROM:<orders@shop.example>", "RCPT TO:<smtp@example.org>", "DATA", "Subject: Hi\r\n\r\n..dot\r\n.", "QUIT"];
+    $lines = ["HELO shop", "MAIL FROM:<orders@shop.example>", "RCPT TO:<smtp@example.org>", "DATA", "Subject: Hi\r\n\r\n..dot\r\n.", "QUIT"];
     foreach ([null, ...$lines] as $line) {
       if ($line !== null) fwrite($pipes[0], "$line\r\n");
       echo substr(fgets($pipes[1]), 0, 4);
@@ -137,11 +137,13 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
 
   it('distrusts a relay with a wrong certificate, and reports that until a message is sent', async () => {
     await useRelay({ ...relay, encryption: 'starttls', login: { user: 'ada', password: ' a "secret" # \\' } });
-    await expect.poll(() => send(shop), SOON).toBe('refused');
-    await expect.poll(readProblem, SOON).toMatch(/certificate/);
+    await expect.poll(() => send(shop).then(readProblem), SOON).toMatch(/certificate/);
+    const count = received.length;
+    await expect.poll(() => rig.reconcile().then(() => rig.part.report().php?.waitingMails), SOON).toBeGreaterThan(0);
     await useRelay({ ...relay, sender: 'all@example.net' });
-    await expect.poll(() => send(shop), SOON).toBe('sent');
-    expect([received.at(-1)?.from, await readProblem()]).toEqual(['all@example.net', undefined]);
+    await expect.poll(() => received.length, SOON).toBeGreaterThan(count);
+    await expect.poll(readProblem, SOON).toBeUndefined();
+    await expect.poll(() => send(shop).then(() => received.at(-1)?.from), SOON).toBe('all@example.net');
   });
 
   it("tells mail clients the name of the cluster's mail service, only for the domains whose mail it receives", async () => {

@@ -1,4 +1,4 @@
-import type { ServedMailRelay, ServedSite } from '#libs/contracts';
+import type { ObservedPhp, ServedMailRelay, ServedSite } from '#libs/contracts';
 import { renderSubmitterTable, SENDMAIL_SCRIPT, type SitePort, type WebPrograms } from '#libs/host';
 import { mailDirectoryOf, sendmailCommandOf, type WebPlaces } from '#libs/sites';
 import type { Failure } from '../../machine-state/part.js';
@@ -11,6 +11,7 @@ import type { WebServers } from '../web-servers.js';
 
 const LACK_OF_MSMTP = 'msmtp is not installed: apt install msmtp';
 const START_SECONDS = 10;
+const LATE_MS = 3_600_000;
 /** The PHP of cron jobs reads the `.ini` files in the mail directory. */
 const CRON_INI = 'sendmail.ini';
 
@@ -19,6 +20,8 @@ export class OutgoingMail {
   private readonly directory: string;
   private state: 'off' | 'on' | 'lacking-msmtp' = 'off';
   private relayFailure = '';
+  /** The sites with waiting mail, and when their oldest message came. Held mail is never late. */
+  private spools: readonly { user: string; count: number; sinceMs: number }[] = [];
 
   constructor(
     private readonly servers: WebServers,
@@ -47,10 +50,13 @@ export class OutgoingMail {
     await port.makeFolder(directory);
     await port.share(`${directory}/sendmail.pl`, SENDMAIL_SCRIPT);
     await port.share(`${directory}/${CRON_INI}`, `sendmail_path = "${sendmailCommandOf(places)}"\n`);
-    const sites = served
-      .filter(({ state }) => state !== 'suspended')
-      .map((site) => ({ ...site, mailsPerHour: limitsOf(site).mailsPerHour }));
-    const settings = { directory, logDirectory: phpLogDirectoryOf(places) };
+    const sites = served.map((site) => ({ ...site, mailsPerHour: limitsOf(site).mailsPerHour }));
+    const settings = {
+      directory,
+      logDirectory: phpLogDirectoryOf(places),
+      spoolDirectory: `${places.state}/mail-spool`,
+      smtpPort: places.smtpPort,
+    };
     await servers.submitter.configure(renderSubmitterTable(settings, relay, sites));
     const failures = await servers.submitter.start();
     if (failures.length === 0)
@@ -59,12 +65,31 @@ export class OutgoingMail {
   }
 
   async sample(): Promise<void> {
-    this.relayFailure = this.state === 'on' ? (await this.port.readLog(`${this.directory}/failure`, 0)).text : '';
+    const read = async (name: string): Promise<string> =>
+      this.state === 'off' ? '' : (await this.port.readLog(`${this.directory}/${name}`, 0)).text;
+    this.relayFailure = await read('failure');
+    this.spools = [...(await read('waiting')).matchAll(/^(\S+) (\d+) (\d+|held)$/gm)].map(
+      ([, user = '', count, since]) => ({
+        user,
+        count: Number(count),
+        sinceMs: since === 'held' ? Infinity : Number(since) * 1000,
+      }),
+    );
   }
 
-  /** Why mail cannot be sent, going by the last attempt. Null if nothing is known to be wrong. */
-  describeProblem(): string | null {
+  report(): Pick<ObservedPhp, 'mailProblem' | 'waitingMails'> {
+    if (this.state === 'off') return {};
+    const mailProblem = oneLine(this.describeProblem(), 300);
+    const waitingMails = this.spools.reduce((sum, { count }) => sum + count, 0);
+    return { ...(mailProblem !== '' && { mailProblem }), ...(waitingMails > 0 && { waitingMails }) };
+  }
+
+  /** Why mail cannot be sent, going by the last attempt. Empty if nothing is known to be wrong. */
+  private describeProblem(): string {
     if (this.state === 'lacking-msmtp') return LACK_OF_MSMTP;
-    return this.state === 'off' || this.relayFailure === '' ? null : oneLine(this.relayFailure, 300);
+    if (this.relayFailure !== '') return this.relayFailure;
+    const late = this.spools.filter(({ sinceMs }) => this.clock.now().getTime() - sinceMs > LATE_MS);
+    const names = late.slice(0, 5).map(({ user }) => user);
+    return late.length === 0 ? '' : `mail has been deferred for over an hour; see the PHP log of ${names.join(', ')}`;
   }
 }

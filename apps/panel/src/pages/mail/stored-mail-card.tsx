@@ -20,6 +20,7 @@ const t = texts.mailboxes;
 
 const COLUMNS: readonly Column<Usage>[] = [
   { heading: t.mailbox, isProse: true, value: ({ address }) => address },
+  { heading: t.generation, value: ({ generation }) => generation },
   { heading: t.messages, value: ({ messageCount }) => messageCount },
   { heading: t.size, value: ({ usedBytes }) => usedBytes, cell: ({ usedBytes }) => space(usedBytes) },
   {
@@ -32,7 +33,7 @@ const COLUMNS: readonly Column<Usage>[] = [
 /** Measures the mailboxes of a site on request, erases what deleted ones have left, and fetches mail from elsewhere. */
 export function StoredMailCard({ site }: { site: Schemas['SiteView'] }): ReactElement {
   const params = { path: { id: site.id } };
-  const [erased, setErased] = useState<string | null>(null);
+  const [erased, setErased] = useState<Pick<Usage, 'address' | 'generation'> | null>(null);
   const [isFetching, setFetching] = useState(false);
   const { trackOperation } = useToasts();
   const usage = useMutation({
@@ -58,15 +59,15 @@ export function StoredMailCard({ site }: { site: Schemas['SiteView'] }): ReactEl
             label={t.sizes}
             columns={COLUMNS}
             rows={usage.data.mailboxes}
-            keyOf={({ address }) => address}
-            buttons={({ address, quotaMegabytes }) =>
+            keyOf={({ address, generation }) => `${address} ${generation}`}
+            buttons={({ address, generation, quotaMegabytes }) =>
               quotaMegabytes === null && (
                 <ActionButton
                   {...owner}
                   variant="link"
                   size="sm"
-                  aria-label={t.eraseOne(address)}
-                  onClick={() => setErased(address)}
+                  aria-label={t.eraseOne(address, generation)}
+                  onClick={() => setErased({ address, generation })}
                 >
                   {t.erase}
                 </ActionButton>
@@ -76,13 +77,11 @@ export function StoredMailCard({ site }: { site: Schemas['SiteView'] }): ReactEl
         )}
         {erased !== null && (
           <ConfirmDialog
-            title={t.eraseTitle(erased)}
+            title={`${t.eraseOne(erased.address, erased.generation)}?`}
             submit={t.erase}
             isDanger
             impact={<p>{t.eraseWhy}</p>}
-            send={() =>
-              answerOf(api.POST('/api/v1/sites/{id}/stored-mail/erase', { params, body: { address: erased } }))
-            }
+            send={() => answerOf(api.POST('/api/v1/sites/{id}/stored-mail/erase', { params, body: erased }))}
             onDone={({ operation }) => {
               trackOperation(operation);
               usage.reset();

@@ -101,7 +101,12 @@ export function createDispatch({ areLinksShared = true } = {}): DispatchFixture 
   const journal = new ScriptedJournal();
   const errors: unknown[] = [];
   const onError = (error: unknown): void => void errors.push(error);
-  const writeBack: WriteBack = new WriteBack({ journal, onError, onFreeSlot: () => claims.requestClaim() });
+  const writeBack: WriteBack = new WriteBack({
+    journal,
+    onError,
+    screen: () => null,
+    onFreeSlot: () => claims.requestClaim(),
+  });
   const claims = new Claims({ journal, links, now, writeBack, onError });
   // The spool cannot be opened, so it refuses every message.
   const spool = new Spool({
