@@ -25,8 +25,11 @@ export async function expectRefusedSetup({ machine }: RentedServer): Promise<voi
 /** Runs at a terminal that gives no answers, so a question would fail it. Returns what the setup has printed. */
 export async function setUp({ machine, addresses }: RentedServer): Promise<string> {
   const output = await machine.answer(guideCommand('wordpress.md', 'directorate-setup', TEST_CA), [], WITH_APT);
-  for (const text of [addresses.join(' and '), '--public-address'])
+  for (const text of [addresses.join(' and '), '--public-address', `Firewall      ${machine.name}: on`])
     expect(output.includes(text), `The setup does not mention "${text}": ${output}`);
+  await machine.run(
+    'test "$(systemctl is-enabled rpcbind.socket)" = masked && nft list table inet directorate_firewall',
+  );
   return output;
 }
 

@@ -4,6 +4,8 @@ import { id, ip, line, port } from './values.js';
 
 /** As a source, this word stands for the addresses of all members of the cluster. */
 export const MEMBERS = 'members';
+/** As a source of the admin's rules, this word stands for the sites on the node itself. It is in no node's plan. */
+export const SITES = 'sites';
 
 /** Addresses become part of nftables rules, so their characters are checked apart from their form. */
 const ADDRESS_CHARACTERS = /^[\da-f.:/]+$/i;
@@ -18,8 +20,8 @@ export const firewallSource = z
   .string()
   .max(50)
   .refine(
-    (text) => text === MEMBERS || isNetwork(text),
-    'must be an IP address, a network such as 192.0.2.0/24, or the word members',
+    (text) => text === MEMBERS || text === SITES || isNetwork(text),
+    'must be an IP address, a network such as 192.0.2.0/24, or the word members or sites',
   );
 export const interfacePattern = z
   .string()
@@ -40,7 +42,7 @@ const trafficRule = z.object({
   protocol: z.enum([...PROTOCOLS, ...portlessProtocol.options]),
   ports: z.array(z.object({ from: port.min(1), to: port.min(1) })),
   /** Empty means anyone. */
-  sources: z.array(firewallSource),
+  sources: z.array(firewallSource.refine((text) => text !== SITES)),
   /** Empty means every address of the node. */
   destinations: z.array(firewallAddress),
   interface: interfacePattern.optional(),
@@ -58,7 +60,22 @@ export const firewallPlan = z.object({
   marks: z.array(z.int().min(1)),
 });
 
+/** A port, or a protocol without ports, that was in use before the node's firewall was turned on. */
+export const keptListener = z.object({ protocol: trafficRule.shape.protocol, port: port.min(1).optional() });
+export const KEPT_PURPOSE = 'Already listening';
+
+export const toKeptRule = ({ protocol, port: kept }: KeptListener): TrafficRule => ({
+  purpose: KEPT_PURPOSE,
+  kind: 'service',
+  protocol,
+  ports: kept === undefined ? [] : [{ from: kept, to: kept }],
+  sources: [],
+  destinations: [],
+});
+
 export const firewallSection = firewallPlan.extend({
+  /** If true, the node also accepts what was listening when it first got this setting. */
+  keepsListeners: z.boolean().optional(),
   knockTokens: z.array(z.string().regex(/^[0-9a-f]{32}$/)),
   /** Set until the admin confirms. After these seconds or a reboot, the node returns to its last confirmed rules. */
   trial: z.object({ id, seconds: z.int().min(1) }).optional(),
@@ -69,6 +86,7 @@ export const observedFirewall = z.object({
   state: z.enum(['on', 'unconfirmed', 'rolled-back', 'suspended']),
   trialId: id.optional(),
   sshPorts: z.array(port).max(64),
+  kept: z.array(keptListener).max(250).optional(),
 });
 
 const endpoint = z.object({ protocol: z.enum(PROTOCOLS), address: ip, port });
@@ -98,6 +116,7 @@ export const firewallExamination = z.object({
 });
 
 export type TrafficRule = z.infer<typeof trafficRule>;
+export type KeptListener = z.infer<typeof keptListener>;
 export type FirewallPlan = z.infer<typeof firewallPlan>;
 export type FirewallSection = z.infer<typeof firewallSection>;
 export type ObservedFirewall = z.infer<typeof observedFirewall>;

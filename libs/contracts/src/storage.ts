@@ -52,6 +52,8 @@ export const storeDirectory = z.object({
   isOldCopy: z.boolean().optional(),
   /** True while the directory lacks its lost files, so that backups must leave it out. Known to agents since 0.4. */
   awaitsRecovery: z.boolean().optional(),
+  /** As in the section `sites`. The store's node then closes `mail` to upload accounts. Known to agents since 0.5. */
+  hasMailboxes: z.boolean().optional(),
 });
 
 /**

@@ -56,6 +56,19 @@ describe(planStoreServer.name, () => {
     expect(plan(serverWith({}))).toEqual({ steps: [], refusals: [] });
   });
 
+  it.each([
+    [{}, false, []],
+    [{ hasMailboxes: true }, false, ['close-mail']],
+    [{ hasMailboxes: true }, true, []],
+    [{ isCopy: true }, true, ['open-mail']],
+    [{ isCopy: true, arrival: { copyId: store.id, machineId: store.id } }, true, []],
+    [{ isCopy: true, isOldCopy: true }, true, ['lock-folders']],
+  ])('protects the mail of a directory with %j, if closed is %j, by %j', (fields, isMailClosed, kinds) => {
+    const observed = serverWith({ folders: complete.folders.map((folder) => ({ ...folder, isMailClosed })) });
+    const desired = { ...store, folders: store.folders.map((folder) => ({ ...folder, ...fields })) };
+    expect(plan(observed, [desired]).steps.map(({ kind }) => kind)).toEqual(kinds);
+  });
+
   it('creates and mounts a new store before it exports it', () => {
     const nothing = { settings: null, exports: null, exported: [], isServing: false, hasRoot: false };
     const absent = { backing: { kind: 'absent' }, isMounted: false, folders: [], archives: [], quotas: [] } as const;

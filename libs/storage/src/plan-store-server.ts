@@ -2,6 +2,7 @@ import type { KeptStore, StoreDirectory } from '#libs/contracts';
 import type { StoreServerStep, ObservedDirectory, ObservedFileSystem, ObservedStoreServer } from './store-server.js';
 import { missingPackagesText } from './packages.js';
 import { ARCHIVE, exportPath, fileSystemUuid, keptAt, sourceOf } from './places.js';
+import { withDefaultLimits } from './default-quotas.js';
 import { quotaOf } from './quotas.js';
 import { renderExports, serverNameOf, serverSettings } from './server-files.js';
 
@@ -184,13 +185,28 @@ function planDirectories(store: KeptStore, found: ObservedFileSystem | undefined
       reason: 'they have the wrong owner, or are not under their quota',
     });
   }
-  const limits = new Map(found.quotas.map((quota) => [quota.projectId, quota]));
-  const quotas = wanted.map(quotaOf).filter(({ projectId, limitKib, limitFiles }) => {
-    const limit = limits.get(projectId);
-    return limitKib !== (limit?.limitKib ?? 0) || limitFiles !== (limit?.limitFiles ?? 0);
+  return [...steps, ...planQuotas(base, wanted, found)];
+}
+
+function planQuotas(
+  base: { readonly store: string; readonly target: string },
+  wanted: readonly StoreDirectory[],
+  { quotas: found, free }: ObservedFileSystem,
+): StoreServerStep[] {
+  const limits = new Map(found.map((quota) => [quota.projectId, quota]));
+  const changes = wanted.map(quotaOf).flatMap((own) => {
+    const present = limits.get(own.projectId);
+    const quota = free === undefined ? own : withDefaultLimits(own, present, free);
+    const changed = (['limitKib', 'limitFiles'] as const).filter((limit) => quota[limit] !== (present?.[limit] ?? 0));
+    return changed.length === 0 ? [] : [{ quota, isRoutine: changed.every((limit) => own[limit] === 0) }];
   });
-  if (quotas.length > 0) steps.push({ kind: 'set-quotas', ...base, quotas, reason: 'these limits differ' });
-  return steps;
+  return [false, true].flatMap((isRoutine) => {
+    const quotas = changes.filter((one) => one.isRoutine === isRoutine).map(({ quota }) => quota);
+    const reason = isRoutine ? 'default limits follow the free space' : 'these limits differ';
+    return quotas.length === 0
+      ? []
+      : [{ kind: 'set-quotas', ...base, quotas, reason, ...(isRoutine && { isRoutine }) }];
+  });
 }
 
 function planAccess(
@@ -204,7 +220,21 @@ function planAccess(
       const isWanted = access === (isOldCopy === true ? 'locked' : 'site');
       return isWanted && folder?.uid === uid && folder.access !== access ? [{ name, uid }] : [];
     });
+  const withMail = (isClosed: boolean, isMeant: (folder: StoreDirectory) => boolean): { name: string; uid: number }[] =>
+    wanted.flatMap((folder) => {
+      const { name, uid } = folder;
+      const found = present.get(name);
+      return found?.uid === uid && found.isMailClosed === isClosed && isMeant(folder) ? [{ name, uid }] : [];
+    });
+  const exposed = withMail(false, ({ hasMailboxes }) => hasMailboxes === true);
+  // A move from an external NFS server writes as the site's user, who cannot set the times of root's directory.
+  const refilled = withMail(
+    true,
+    ({ isCopy, isOldCopy, arrival }) => isCopy === true && isOldCopy !== true && arrival === undefined,
+  );
   const steps = [
+    { kind: 'close-mail', ...base, folders: exposed, reason: 'their sites have mailboxes' },
+    { kind: 'open-mail', ...base, folders: refilled, reason: 'their sites are moving back' },
     { kind: 'lock-folders', ...base, folders: lacking('locked'), reason: 'their sites have moved to another store' },
     { kind: 'reset-folders', ...base, folders: lacking('site'), reason: 'only the site and nginx may enter' },
   ] as const;

@@ -1,4 +1,5 @@
 import { ARCHIVE } from './places.js';
+import type { FreeSpace } from './default-quotas.js';
 import type { ProjectQuota, ProjectUse } from './quotas.js';
 
 /** The contents of a store's image file or device. */
@@ -18,6 +19,8 @@ export interface ObservedDirectory {
   readonly projectId: number;
   /** `site` admits the site and the web server, and `locked` only root. Any other group or mode is `other`. */
   readonly access: 'site' | 'locked' | 'other';
+  /** Whether its directory `mail` keeps upload accounts out. Missing if it has no such directory. */
+  readonly isMailClosed?: boolean;
 }
 
 export interface ObservedFileSystem {
@@ -28,6 +31,8 @@ export interface ObservedFileSystem {
   /** The archived directories, under their current names. */
   readonly archives: readonly ObservedDirectory[];
   readonly quotas: readonly ProjectUse[];
+  /** Missing while it is not mounted. */
+  readonly free?: FreeSpace;
 }
 
 /** The observed state of a node that hosts stores. */
@@ -56,7 +61,7 @@ export type StoreServerStep = { readonly store?: string; readonly reason: string
   | { readonly kind: 'grow-file-system'; readonly target: string }
   | { readonly kind: 'unmount-file-system'; readonly target: string }
   | {
-      readonly kind: 'make-folders' | 'mark-folders' | 'reset-folders' | 'lock-folders';
+      readonly kind: 'make-folders' | 'mark-folders' | 'reset-folders' | 'lock-folders' | 'close-mail' | 'open-mail';
       readonly target: string;
       readonly folders: readonly { readonly name: string; readonly uid: number }[];
     }
@@ -68,7 +73,13 @@ export type StoreServerStep = { readonly store?: string; readonly reason: string
       readonly archive: string;
       readonly unchangedSince?: string | undefined;
     }
-  | { readonly kind: 'set-quotas'; readonly target: string; readonly quotas: readonly ProjectQuota[] }
+  | {
+      readonly kind: 'set-quotas';
+      /** The step only adjusts default limits, so it repairs no drift. */
+      readonly isRoutine?: true;
+      readonly target: string;
+      readonly quotas: readonly ProjectQuota[];
+    }
   | { readonly kind: 'write-settings' | 'write-exports'; readonly text: string }
 );
 
@@ -105,6 +116,10 @@ export function describeStoreServerStep(step: StoreServerStep): string {
       return `reset the owner and mode of directories in ${step.target}: ${several(step.folders.map(({ name }) => name))}`;
     case 'lock-folders':
       return `lock old copies in ${step.target}: ${several(step.folders.map(({ name }) => name))}`;
+    case 'close-mail':
+      return `close mail to upload accounts in ${step.target}: ${several(step.folders.map(({ name }) => name))}`;
+    case 'open-mail':
+      return `give mail back to its sites in ${step.target}: ${several(step.folders.map(({ name }) => name))}`;
     case 'move-folder':
       return `mv ${step.target}/${step.from} ${step.target}/${step.to}`;
     case 'delete-archive':

@@ -1,6 +1,6 @@
-import { generateKeyPair, type KeyObject } from 'node:crypto';
+import { createPrivateKey, generateKeyPair, type KeyObject } from 'node:crypto';
 import { promisify } from 'node:util';
-import { encodeStrings, encodeUint32 } from './ssh-wire.js';
+import { decodeStrings, encodeStrings, encodeUint32 } from './ssh-wire.js';
 
 export interface HostKey {
   /** In the form `TYPE BASE64`, as in a `known_hosts` file. */
@@ -10,6 +10,10 @@ export interface HostKey {
 
 const RSA_BITS = 3072;
 const BLOCK_BYTES = 8;
+/** What precedes the seed of an Ed25519 key in PKCS #8 (RFC 8410, section 10.3). */
+const ED25519_PKCS8 = Buffer.from('302e020100300506032b657004220420', 'hex');
+/** The beginning of an OpenSSH key file that is not encrypted and has one key. */
+const FILE_HEAD = Buffer.concat([Buffer.from('openssh-key-v1\0'), encodeStrings('none', 'none', ''), encodeUint32(1)]);
 const generate = promisify(generateKeyPair);
 
 /** Creates an Ed25519 host key, and an RSA host key for the many client libraries that lack Ed25519. */
@@ -28,10 +32,22 @@ async function createRsaKey(): Promise<HostKey> {
   };
 }
 
-/** ProFTPD reads Ed25519 keys only in the format of OpenSSH's PROTOCOL.key, which Node.js cannot write. */
 export async function createEd25519Key(): Promise<HostKey> {
-  const { privateKey } = await generate('ed25519', {});
-  const [point, seed] = [partOf(privateKey, 'x'), partOf(privateKey, 'd')];
+  return deriveEd25519Key(partOf((await generate('ed25519', {})).privateKey, 'd'));
+}
+
+/** Returns the public key of a private key from `createEd25519Key` or `deriveEd25519Key`. */
+export function readEd25519PublicKey(privateKey: string): string {
+  const file = Buffer.from(privateKey.replaceAll(/-----[A-Z ]+-----/g, ''), 'base64');
+  const [blob] = decodeStrings(file.subarray(FILE_HEAD.length)) ?? [];
+  if (blob === undefined) throw new Error('The SSH key is damaged');
+  return `ssh-ed25519 ${blob.toString('base64')}`;
+}
+
+/** ProFTPD reads Ed25519 keys only in the format of OpenSSH's PROTOCOL.key, which Node.js cannot write. */
+export function deriveEd25519Key(seed: Buffer): HostKey {
+  const privateKey = createPrivateKey({ key: Buffer.concat([ED25519_PKCS8, seed]), format: 'der', type: 'pkcs8' });
+  const point = partOf(privateKey, 'x');
   const blob = encodeStrings('ssh-ed25519', point);
   const check = encodeUint32(0);
   const secret = Buffer.concat([check, check, blob, encodeStrings(Buffer.concat([seed, point]), '')]);
@@ -39,12 +55,7 @@ export async function createEd25519Key(): Promise<HostKey> {
     { length: (BLOCK_BYTES - (secret.length % BLOCK_BYTES)) % BLOCK_BYTES },
     (_, at) => at + 1,
   );
-  const file = Buffer.concat([
-    Buffer.from('openssh-key-v1\0'),
-    encodeStrings('none', 'none', ''),
-    encodeUint32(1),
-    encodeStrings(blob, Buffer.concat([secret, Buffer.from(padding)])),
-  ]);
+  const file = Buffer.concat([FILE_HEAD, encodeStrings(blob, Buffer.concat([secret, Buffer.from(padding)]))]);
   const lines = file.toString('base64').match(/.{1,70}/g) ?? [];
   return {
     publicKey: `ssh-ed25519 ${blob.toString('base64')}`,

@@ -1,4 +1,4 @@
-export { createEd25519Key, createHostKeys, type HostKey } from './host-keys.js';
+export { createEd25519Key, createHostKeys, deriveEd25519Key, type HostKey, readEd25519PublicKey } from './host-keys.js';
 export { hashPassword, matchesPasswordHash } from './password-hash.js';
 export { readPublicKeys } from './pasted-keys.js';
 export {

@@ -1,4 +1,4 @@
-import { FTPS_PASSIVE_PORTS, type NatAddress, type TransferProtocol } from '#libs/contracts';
+import { FTPS_PASSIVE_PORTS, type NatAddress, NO_MAIL_GROUP, type TransferProtocol } from '#libs/contracts';
 
 /** An upload account as ProFTPD sees it. */
 export interface UploadLogin {
@@ -10,7 +10,12 @@ export interface UploadLogin {
   readonly store: string;
   readonly passwordHash: string | null;
   readonly publicKeys: readonly string[];
+  /** Keeps the account out of the site's directory `mail`. */
+  readonly hasMailboxes?: boolean;
 }
+
+/** No site has a dot in its name. */
+const NO_MAIL = 'no.mail';
 
 export interface ProftpdPlaces {
   /** This server's own directory, with the files `users` and `groups`, and a file for each login in `keys`. */
@@ -128,6 +133,18 @@ Umask 022
   <Limit ALL SITE_CHMOD SETSTAT>
     AllowAll
   </Limit>
+  # The kernel lets the site's user rename its directory mail, and ProFTPD does not resolve every link on the way there.
+  <Limit RNFR>
+    AllowGroup !${NO_MAIL}
+    DenyFilter (^|/)(mail|[.][.]?)/*$
+  </Limit>
+</Directory>
+# On a hosted store, the kernel also keeps this group out.
+<Directory ~/mail>
+  <Limit ALL SITE_CHMOD SETSTAT>
+    AllowGroup !${NO_MAIL}
+    DenyAll
+  </Limit>
 </Directory>
 
 ${protocol === 'sftp' ? renderSftp(places) : renderFtps(places)}
@@ -157,14 +174,14 @@ ListOptions "-a"`;
 /** Renders the accounts as in passwd(5). No password matches `!`. */
 export const renderUsers = (logins: readonly UploadLogin[]): string =>
   logins
-    .map(({ login, user, uid, store, passwordHash }) => {
+    .map(({ login, user, uid, store, passwordHash, hasMailboxes }) => {
       const hash = passwordHash !== null && /^\$[\w$./]+$/.test(passwordHash) ? passwordHash : '!';
-      return `${login}:${hash}:${uid}:${uid}::${store}/${user}:/bin/false\n`;
+      return `${login}:${hash}:${uid}:${hasMailboxes === true ? NO_MAIL_GROUP : uid}::${store}/${user}:/bin/false\n`;
     })
     .join('');
 
 export const renderGroups = (logins: readonly UploadLogin[]): string =>
-  [...new Set(logins.map(({ user, uid }) => `${user}:x:${uid}:\n`))].join('');
+  [...new Set(logins.map(({ user, uid }) => `${user}:x:${uid}:\n`)), `${NO_MAIL}:x:${NO_MAIL_GROUP}:\n`].join('');
 
 /** Renders keys as in RFC 4716, the only format that ProFTPD reads. */
 export const renderKeyFile = (publicKeys: readonly string[]): string =>

@@ -231,3 +231,17 @@ describe('an unconfirmed change', () => {
     expect(await listOpen('tcp/22', 'tcp/80')).toEqual(['tcp/22']);
   });
 });
+
+it('keeps what was already listening open, but no later program and no port of the cluster', async () => {
+  const keep = (rules: TrafficRule[] = []) => apply(rules, { keepsListeners: true });
+  await keep();
+  await node.serve('tcp/9200');
+  startAgent();
+  await keep();
+  expect(await listOpen(...ALL, 'tcp/9200', 'ip/112')).toEqual([...PUBLIC, 'tcp/9100', 'udp/161']);
+  await keep([forMembers('SMS journal', [9100])]);
+  expect(await listOpen('tcp/9100', 'udp/161')).toEqual(['udp/161']);
+  expect(part.report()?.kept).toContainEqual({ protocol: 'udp', port: 161 });
+  await apply();
+  expect(await listOpen(...ALL)).toEqual(PUBLIC);
+});

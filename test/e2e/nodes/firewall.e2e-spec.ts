@@ -59,3 +59,14 @@ it('needs a confirmation after apply too, and can be turned off during a trial',
   expect(await cli('firewall disable --wait')).toContain('was undone');
   expect(readSection()).toBeUndefined();
 });
+
+it('refuses to keep listeners open while an agent would close them', async () => {
+  expect(await cli('firewall enable --keep-listeners', EXIT.conflict)).toMatch(/agent on node-1 is too old/);
+  await cli('firewall update --keep-listeners');
+  expect(await cli('firewall enable --accept-warnings', EXIT.conflict)).toMatch(/agent on node-1 is too old/);
+  node.more.agentVersion = '0.5.0';
+  const readVersion = () => cluster.manager.query(`SELECT facts ->> 'agentVersion' AS version FROM machine`);
+  await expect.poll(readVersion, PATIENCE).toEqual([{ version: '0.5.0' }]);
+  await cli('firewall enable --keep-listeners --wait');
+  expect(readSection()?.keepsListeners).toBe(true);
+});

@@ -201,6 +201,10 @@ describe('setup of one of two servers', () => {
       caPem: await readFile(caFile ?? '', 'utf8'),
     });
     expect(unwrap(await api.GET('/api/v1/users/me')).body).toMatchObject({ name: 'root-cli' });
+    // The firewall is on and confirmed before the first node joins.
+    const { body: status } = unwrap(await api.GET('/api/v1/firewall-status'));
+    expect(status).toMatchObject({ enabled: true, unconfirmedRevision: null });
+    expect(unwrap(await api.GET('/api/v1/firewalls')).body.items).toMatchObject([{ spec: { keepListeners: true } }]);
   });
 
   it('does not offer a manager with nodes as a standby', async () => {

@@ -2,7 +2,7 @@ import type { Schemas } from '#libs/api-client';
 import { SFTP_PORT } from '#libs/contracts';
 import { SWITCH_ADDRESS } from '../../../lab/src/install/machine.js';
 import { writeDuring } from '../clients/write-during.js';
-import { CLI_PROGRAM, RECOVERY_MS, type WholeCluster } from './cluster.js';
+import { RECOVERY_MS, type WholeCluster } from './cluster.js';
 import { MAILBOX, SITE, SMS, VIRTUAL_IP, WEB_SERVICE } from './layout.js';
 import { makeHighlyAvailable } from './second-server.js';
 import { enablePageCache, obtainCertificate, publishSite } from './site.js';
@@ -15,8 +15,7 @@ const STEPS: Steps = {
   'Let the first server host sites': ({ servers: [first] }) =>
     first.run(`directorate-setup --yes --hosting ${VIRTUAL_IP} --store-size 256M`),
   'Add a site': (cluster) => cluster.cli(`sites add ${SITE.domain} --user ${SITE.name} --quota 100M --wait`),
-  // Release 0.3 has no page cache, so `release-upgrade` turns it on later.
-  'Turn its page cache on': async (cluster) => cluster.cliProgram === CLI_PROGRAM && enablePageCache(cluster),
+  'Turn its page cache on': enablePageCache,
   'Publish the site': publishSite,
   "Slow the site's health checks down": slowHealthChecks,
   'Obtain a certificate': (cluster) => obtainCertificate(cluster),

@@ -16,6 +16,8 @@ export interface Answers {
 export interface SetupWishes extends Answers {
   /** Also make this host a node that hosts sites. */
   readonly hosting: HostingWish | null;
+  /** False (`--no-firewall`) leaves the firewall of a new cluster off. */
+  readonly firewall?: false;
   /** Prepare this host as the second server of another cluster. */
   readonly standby: boolean;
   /** Run only the preflight checks. */
@@ -38,6 +40,7 @@ export const SETUP_USAGE = `directorate-manager setup: sets up this host as a ma
   --acme letsencrypt|URL with --hosting: get certificates for the sites from this CA, whose terms of service you accept
   --acme-roots FILE      with --acme: the root certificates of a private CA's server
   --store-size SIZE      with --hosting: the space for the files of sites, such as 50G (default: a third of the free space)
+  --no-firewall          with --hosting: leave the firewall off
   --standby              prepare this host as the second server of a cluster, and print its join key
   --database-url URL     use your own PostgreSQL server instead of the one on this host
   --redis-url URL        use your own Redis server instead of the one that setup configures
@@ -61,6 +64,7 @@ export async function readWishes(
       'database-url': { type: 'string' },
       'redis-url': { type: 'string' },
       ...HOSTING_OPTIONS,
+      'no-firewall': { type: 'boolean' },
       standby: { type: 'boolean' },
       from: { type: 'string' },
       yes: { type: 'boolean', short: 'y' },
@@ -79,6 +83,7 @@ export async function readWishes(
     quorumIp: values['quorum-ip'] ?? file?.quorumIp,
     settings: new Map([...(file?.settings ?? []), ...named]),
     hosting: await readHostingWish(values, readFile),
+    ...(values['no-firewall'] === true && { firewall: false }),
     standby: values.standby === true,
     check: values.check === true,
     start: values['no-start'] !== true,

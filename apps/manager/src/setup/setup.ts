@@ -3,6 +3,7 @@ import { type Finding, findingText, ownerOf } from '#libs/installation';
 import { backUpBeforeUpgrade } from '../backup/before-upgrade.js';
 import { type Site, storedSettings } from '../installation/site.js';
 import type { SetupWishes } from './answers.js';
+import { showFirewall, turnFirewallOn } from './close-server.js';
 import { decide, nameCluster, showPanel } from './cluster-name.js';
 import {
   presentCluster,
@@ -14,6 +15,7 @@ import {
 import { firstLogIn, forgetPassword } from './first-log-in.js';
 import { setUpFirstServer } from './first-server.js';
 import { completeSettings, writeSettings } from './manager-settings.js';
+import { maskRpcbind } from './mask-rpcbind.js';
 import { assertAgentInstalled, createJoinOffer } from './own-agent.js';
 import { preflight, refuseTakenAddress } from './preflight.js';
 import type { Terminal } from './questions.js';
@@ -89,7 +91,7 @@ export async function setup(
     print('Manager       running');
     const formerQuorumIp = (await presentCluster(config, owner))?.quorumIp ?? undefined;
     await nameCluster(site, { config, owner, wish }, print);
-    if (hosting !== null) await setUpHosting(site, { config, owner, formerQuorumIp, ...wish }, hosting, print);
+    if (hosting !== null) await setUpHosting(site, { config, owner, formerQuorumIp, ...wish }, hosting, wishes, print);
     showPanel(config, wish, print);
   }
   const way = password === null ? 'with your existing password' : `with the one-time password ${password}`;
@@ -98,10 +100,21 @@ export async function setup(
   return true;
 }
 
-async function setUpHosting(site: Site, manager: OwnManager, plan: HostingPlan, print: PrintLine): Promise<void> {
+async function setUpHosting(
+  site: Site,
+  manager: OwnManager,
+  plan: HostingPlan,
+  { firewall }: SetupWishes,
+  print: PrintLine,
+): Promise<void> {
   await logRootIn(site, manager, print);
   const { key } = await createJoinOffer(site);
-  await withOwnApi(manager.config, manager.owner, site.now(), (api) => setUpFirstServer(api, key, plan, print));
+  await withOwnApi(manager.config, manager.owner, site.now(), async (api) => {
+    if (firewall !== false) await turnFirewallOn(api);
+    await setUpFirstServer(api, key, plan, print);
+    await showFirewall(api, print);
+  });
+  await maskRpcbind(site, print);
 }
 
 /** The standby's own cluster is never used, so it gets no name, and its password is not shown. */

@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from 'vitest';
 import type { readCpanelMail } from '#libs/mail';
 import type { examineHtaccessFiles } from '#libs/sites';
 import type { readCpanelSettings } from '../site-imports/databases/cpanel-settings.js';
-import { translateFiles, UNTRANSLATED } from '../sites/htaccess/translate-files.js';
+import { examineFiles } from '../sites/htaccess/examine-files.js';
 import { isolateParser, ParserLimitExceeded } from './isolate-parser.js';
 
 const MOVED = { home: '/home/u', root: 'public_html', pages: '/srv/www/shop/html' };
@@ -51,11 +51,11 @@ describe(isolateParser.name, () => {
     });
   });
 
-  it('closes and reports a site whose .htaccess files need too much memory', async () => {
+  it('reports a site whose .htaccess files need too much memory', async () => {
     const limits = { cpuSeconds: 60, memoryMegabytes: 16 };
     const examine = isolateParser<typeof examineHtaccessFiles>('examineHtaccessFiles', 'the files', limits);
-    const { rules, notes } = await translateFiles([{ directory: '/', text: 'a\n'.repeat(500_000) }], false, examine);
-    expect(rules).toBe(UNTRANSLATED);
-    expect(notes).toMatchObject([{ effect: 'closed', explanation: expect.stringContaining('memory') as string }]);
+    const files = Array.from({ length: 20 }, (_, n) => ({ directory: `/${n}/`, text: 'a\n'.repeat(40_000) }));
+    const { notes } = await examineFiles(files, false, examine);
+    expect(notes).toMatchObject([{ effect: 'ignored', explanation: expect.stringContaining('memory') as string }]);
   });
 });

@@ -1,6 +1,6 @@
 import { serialize } from 'node:v8';
 import { DomainError } from '#libs/errors';
-import { SpawnRunner, wrapCommand, CommandFailed, OutputLimitExceeded, embedFile } from '#libs/host';
+import { SpawnRunner, wrapCommand, CommandFailed, OutputLimitExceeded, embedFile, FILTER_PREFIX } from '#libs/host';
 import { Mutex } from './mutex.js';
 import { loadParserProgram, type ParserName } from './parser-programs.js';
 
@@ -45,7 +45,7 @@ export function isolateParser<Parser extends (...args: never[]) => unknown>(
 ): (...args: Parameters<Parser>) => Promise<ReturnType<Parser>> {
   const turns = new Mutex();
   const nodeArgs = ['--input-type=module', `--max-old-space-size=${memoryMegabytes}`, '-e', RUN_PARSER];
-  const prefix = ['/usr/bin/prlimit', `--cpu=${cpuSeconds}:${cpuSeconds + 5}`, '--core=0'];
+  const prefix = ['/usr/bin/prlimit', `--cpu=${cpuSeconds}:${cpuSeconds + 5}`, '--core=0', ...FILTER_PREFIX];
   const identity = process.getuid?.() === 0 ? { user: PARSER_USER } : {};
   // setpriv comes last, because it can still execute a Node.js in a directory that only root may enter.
   const command = wrapCommand(

@@ -13,6 +13,8 @@ export class NftTable {
     private readonly markFile: string,
     private readonly commands: CommandRunner,
     private readonly directory: StateDirectory,
+    /** Whether its rules fill its sets, whose elements then do not count as a change. */
+    private readonly hasDynamicSets = false,
   ) {}
 
   async mayExist(): Promise<boolean> {
@@ -44,6 +46,7 @@ export class NftTable {
   }
 
   private async list(): Promise<string> {
-    return (await this.commands.run({ program: 'nft', args: ['list', 'table', ...this.name.split(' ')] })).stdout;
+    const args = [...(this.hasDynamicSets ? ['--terse'] : []), 'list', 'table', ...this.name.split(' ')];
+    return (await this.commands.run({ program: 'nft', args })).stdout.replaceAll(/\s*# count \d+/g, '');
   }
 }

@@ -9,6 +9,7 @@ export const PARSER_MODULES = {
   readConfiguration: '../site-imports/accounts/reading/applications.js',
   readCpanelMail: '#libs/mail',
   readCpanelSettings: '../site-imports/databases/cpanel-settings.js',
+  runChecker: '../sites/htaccess/checker/run-checker.js',
 } as const;
 
 export type ParserName = keyof typeof PARSER_MODULES;

@@ -16,6 +16,8 @@ const GOALS = {
   'mark-folders': 'put under its quota',
   'reset-folders': 'given its owner and mode',
   'lock-folders': 'locked',
+  'close-mail': 'given a protected directory for its mail',
+  'open-mail': 'prepared for the move of its mail',
 } as const;
 
 interface DirectoryStep {

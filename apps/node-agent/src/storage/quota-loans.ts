@@ -3,17 +3,19 @@ import { text } from 'node:stream/consumers';
 import { z } from 'zod';
 import type { KeptStore } from '#libs/contracts';
 import { pipeProgram } from '#libs/host';
+import { Mutex } from '../shared/mutex.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 
 const FILE = 'quota-loans.json';
 const LOAN_MS = 7 * 86_400_000;
 /** A site can empty a copy and keep its loan, so repeated restores must not raise the quota without end. */
 const MAX_QUOTA_FACTOR = 3;
+const writing = new Mutex();
 const quotaLoans = z.array(
   z.object({ uid: z.number(), path: z.string(), bytes: z.number(), files: z.number(), until: z.string() }),
 );
 
-/** Extra quota for the second copy that a restore leaves in a site. It ends after a week, or when that copy is deleted. */
+/** Extra quota for a second copy of a site's files that a restore makes. It ends after a week, or when that copy is deleted. */
 export type QuotaLoan = z.infer<typeof quotaLoans>[number];
 
 export async function readQuotaLoans(folder: StateDirectory, now: Date): Promise<QuotaLoan[]> {
@@ -24,11 +26,23 @@ export async function readQuotaLoans(folder: StateDirectory, now: Date): Promise
   return current;
 }
 
-/** Lends a site as much quota as the directory at `path` uses. The running agent applies it at its next check. */
-export async function lendQuota(folder: StateDirectory, uid: number, path: string, now: Date): Promise<QuotaLoan> {
-  const [bytes, files] = [await measure(path, '--block-size=1'), await measure(path, '--inodes')];
+/** Lends a site quota for the directory at `path`, by default as much as that uses. The running agent applies it. */
+export async function lendQuota(
+  folder: StateDirectory,
+  uid: number,
+  path: string,
+  now: Date,
+  size?: Pick<QuotaLoan, 'bytes' | 'files'>,
+): Promise<QuotaLoan> {
+  const { bytes, files } = size ?? {
+    bytes: await measure(path, '--block-size=1'),
+    files: await measure(path, '--inodes'),
+  };
   const loan = { uid, path, bytes, files, until: new Date(now.getTime() + LOAN_MS).toISOString() };
-  await folder.write(FILE, JSON.stringify([...(await readQuotaLoans(folder, now)), loan]));
+  await writing.run(async () => {
+    const others = (await readQuotaLoans(folder, now)).filter((one) => one.path !== path);
+    await folder.write(FILE, JSON.stringify([...others, loan]));
+  });
   return loan;
 }
 

@@ -215,6 +215,7 @@ describe(composeStorage.name, () => {
       await reconcile(documentWith([kept], []));
       return [...host.storeServer.disks.values()][0]?.quotas.get(30_001)?.limitFiles;
     };
+    expect(await limitAfter(0)).toBe(10);
     for (const copy of ['one', 'two']) {
       await mkdir(join(path, copy, 'html'), { recursive: true });
       await lendQuota(new StateDirectory(path), 30_001, join(path, copy), clock.now());

@@ -83,9 +83,10 @@ export class StoresPart implements MachinePart {
   async reconcile(document: MachineState | null, isCancelled = (): boolean => false): Promise<PartResult> {
     const desired = document?.sections?.stores ?? [];
     if (desired.length === 0 && this.managed.length === 0) return NOTHING;
+    const loans = await readQuotaLoans(this.options.folder, this.options.clock.now());
     // `arrival` and `isCopy` do not affect the file systems. Including them would make a paused site wait for a check of
     // every file system.
-    const aim = JSON.stringify([desired, this.options.readReplicaBytes()], (key, value: unknown) =>
+    const aim = JSON.stringify([desired, loans, this.options.readReplicaBytes()], (key, value: unknown) =>
       key === 'arrival' || key === 'isCopy' ? undefined : value,
     );
     const nowMs = this.options.clock.monotonicMs();
@@ -95,7 +96,6 @@ export class StoresPart implements MachinePart {
     this.announce(desired);
     const wanted = desired.map(({ name }) => name);
     await this.record([...new Set([...this.managed, ...wanted])]);
-    const loans = await readQuotaLoans(this.options.folder, this.options.clock.now());
     const withLoans = desired.map((store) => addQuotaLoans(store, loans));
     const outcome = await this.converge(withLoans, isCancelled);
     if (outcome === null) return NOTHING;
@@ -106,7 +106,8 @@ export class StoresPart implements MachinePart {
       await this.record(wanted);
       this.settled = { aim, atMs: this.options.clock.monotonicMs() };
     }
-    return { aim, steps: steps.map(describeStoreServerStep), failures };
+    const repairs = steps.filter((step) => step.kind !== 'set-quotas' || step.isRoutine !== true);
+    return { aim, steps: repairs.map(describeStoreServerStep), failures };
   }
 
   /**

@@ -5,6 +5,7 @@
 # bubblewrap builds the sandbox from the files `common` and `sites/USER` beside this program. This process stays
 # outside. It passes signals and the exit status on, and ends the sandbox when the site's store is no longer the one
 # that was bound. It does so without the agent, and whether or not the node's mounts are shared.
+# The row `hide` names a directory in the home, which an empty mount covers. No sandbox outlives its cover.
 #
 # - `--server` names the signal that stops the command gracefully. A server waits for a missing store, and its
 #   background processes outlive it. Without this option, everything in the sandbox ends with the command.
@@ -21,6 +22,8 @@ my $GRACE_SECONDS = 10;
 my $SETUP_SECONDS = 5;
 my $OVERLAP_SECONDS = 3;
 my $O_PATH = 010000000;
+my ($AF_UNIX, $SOCK_STREAM) = (1, 1);
+my $AWAIT_COVER = 'open G, "+<&=", shift and syswrite G, "." and sysread G, $_, 1 and close G and exec @ARGV; exit 125';
 my @PASSED_SIGNALS = qw(HUP INT QUIT TERM USR1 USR2 WINCH);
 my @own_call = ('/usr/bin/perl', $0, @ARGV);
 my $directory = $0 =~ s{/[^/]*\z}{}r;
@@ -80,6 +83,35 @@ sub open_home {
   }
 }
 
+# Returns whether a function succeeds as the site's user, who alone may enter the home and follow the site's links.
+# It runs in another process, because a change of the user cancels the signal for the death of this one's parent.
+sub as_site {
+  return $_[0]->() if $> != 0;
+  my $pid = fork // fail("cannot start a process: $!");
+  if (!$pid) {
+    $) = join ' ', (value('uid')) x 2;
+    $> = value('uid');
+    POSIX::_exit($> == 0 ? 125 : $_[0]->() ? 0 : 1);
+  }
+  waitpid $pid, 0;
+  POSIX::_exit(125) if $? && $? != 1 << 8;
+  return !$?;
+}
+
+sub hidden_path { value('source') . '/' . value('hide') }
+
+# Makes sure that the hidden directory exists. Returns false if there is no space for it.
+sub prepare_hidden {
+  my $path = hidden_path();
+  # A link would lead the directory's contents to a place that is not covered.
+  rename $path, "$path-before-" . time . "-$$" if lstat $path && !-d _;
+  return 0 if !lstat $path && !mkdir($path, 0700) && ($!{EDQUOT} || $!{ENOSPC} || $!{EROFS});
+  lstat $path && -d _ or fail('cannot hide the directory ' . value('hide') . " of the site $user: $!");
+  # nginx would follow a link into it.
+  chmod 0700, $path if -o _ && (stat _)[2] & 077;
+  return 1;
+}
+
 # Names the mount with this id. The kernel reuses ids, so the device and the mount point are part of the name.
 sub describe_mount { join ' ', read_file('/proc/self/mountinfo') =~ /^($_[0]) \d+ (\S+ \S+ \S+)/m }
 
@@ -124,7 +156,7 @@ sub with_parents {
 
 # Replaces this process with the command. Without a home to bind, the node cannot sandbox.
 sub become_command {
-  my ($home, $info) = @_;
+  my ($home, $info, $cover, $gate) = @_;
   my ($uid, @open) = value('uid');
   umask 022;
   for my $name ($> == 0 ? map { $_->[0] } rows('cgroup') : ()) {
@@ -137,21 +169,29 @@ sub become_command {
   my @as_user = ('/usr/bin/setpriv', '--no-new-privs', $> == 0 ? ("--reuid=$uid", "--regid=$uid", @rights) : ());
   # Only the site's user may enter its home. A server stays out, so that it starts while the store hangs.
   my @start = ('/usr/bin/env', '--default-signal', '--chdir=' . ($option{server} ? '/' : value('home')), '--', @command);
+  my @filter = map { @$_ } rows('filter');
   if (!$home) {
-    exec @as_user, $option{server} ? '--pdeathsig=TERM' : '--pdeathsig=keep', '--', @start or fail("cannot run setpriv: $!");
+    exec @filter, @as_user, $option{server} ? '--pdeathsig=TERM' : '--pdeathsig=keep', '--', @start or fail("cannot run setpriv: $!");
   }
   my @mounts = (rows('mount'), @binds, ['--bind-fd', keep_across_exec($home), value('home')]);
+  if ($gate) { unshift @as_user, '/usr/bin/perl', '-e', $AWAIT_COVER, keep_across_exec($gate) }
+  elsif ($cover) { push @mounts, ['--tmpfs', $cover], ['--remount-ro', $cover] }
+  my $pass_text = sub {
+    pipe my $reader, my $writer or fail("cannot create a pipe: $!");
+    syswrite $writer, $_[0];
+    push @open, $reader;
+    return keep_across_exec($reader);
+  };
   for my $row (rows('file')) {
     my ($path, $mode, @lines) = @$row;
-    pipe my $reader, my $writer or fail("cannot create a pipe: $!");
-    syswrite $writer, join '', map { "$_\n" } @lines;
-    push @open, $reader;
-    push @mounts, ['--perms', $mode, '--file', keep_across_exec($reader), $path];
+    push @mounts, ['--perms', $mode, '--file', $pass_text->(join '', map { "$_\n" } @lines), $path];
   }
   my @capabilities = map { ('--cap-add', "CAP_$_") } qw(SETUID SETGID), $option{apache} ? 'NET_BIND_SERVICE' : ();
   exec value('bubblewrap'), qw(--unshare-pid --unshare-ipc --chdir /),
     $> == 0 ? ('--cap-drop', 'ALL', @capabilities) : '--unshare-user',
     $option{server} ? () : '--die-with-parent',
+    # bubblewrap also filters its own process in the sandbox, which belongs to the site after a login.
+    @filter ? ('--seccomp', $pass_text->(pack 'H*', $filter[-1])) : (),
     '--info-fd', keep_across_exec($info), with_parents(@mounts),
     qw(--remount-ro /dev --remount-ro / --), @as_user, '--', @start
     or fail("cannot run bubblewrap: $!");
@@ -189,12 +229,44 @@ sub detach {
 # A sandbox keeps a bound file or directory after it has been replaced or removed, so a server then needs a new one.
 sub identify_files { join ' ', map { (stat $_->[0])[1] // 0 } rows('watch') }
 
+sub is_covered { read_file("/proc/$init/mountinfo") =~ /^(\S+ ){4}\Q$_[0]\E /m }
+
+# On a store that squashes root, bubblewrap cannot mount below the home, because it would have to list the home. The
+# home's group may pass through it, which is enough for mount(8). The command waits at the gate meanwhile. Returns the
+# id of the process that does this, so that the caller does not block on the store.
+sub start_covering {
+  my ($cover, $group, $gate) = @_;
+  my $pid = fork // return;
+  return $pid if $pid;
+  ($(, $)) = ($group, "$group $group");
+  my @mount = (qw(/usr/bin/mount --no-mtab --no-canonicalize -t tmpfs -o), 'ro,nosuid,nodev,mode=755', 'tmpfs', $cover);
+  sysread $gate, my $ignored, 1 and is_alive() or POSIX::_exit(0);
+  system qw(/usr/bin/nsenter --mount --pid --target), $init, @mount;
+  is_covered($cover) or fail("cannot hide $cover");
+  syswrite $gate, '.';
+  POSIX::_exit(0);
+}
+
+# A full site must be able to delete files, so its sandbox runs without a cover until there is something to hide.
+# Another process waits for that, because this one must not block on the store.
+sub end_when_hidden_exists {
+  my $pid = fork;
+  kill 'KILL', $init if !defined $pid && is_alive();
+  return if $pid // 1;
+  $0 = 'directorate-uncovered';
+  POSIX::close($_) for list_numbers('/proc/self/fd');
+  sleep 1 while is_alive() && !as_site(sub { lstat hidden_path() });
+  kill 'KILL', $init if is_alive();
+  POSIX::_exit(0);
+}
+
 fail('usage: enter.pl [OPTION VALUE]... USER COMMAND...') if !@command || $user !~ /\A\w[\w-]*\z/;
 chdir '/';
 # An inherited directory would lead out of the sandbox. PHP-FPM needs its socket.
 POSIX::close($_) for grep { $_ > 2 && !($option{server} && -S "/proc/self/fd/$_") } list_numbers('/proc/self/fd');
 $SIG{ $option{server} } = sub { exit } if $option{server};
 my $home = open_home() or become_command();
+my $cover = value('hide') && as_site(\&prepare_hidden) && value('home') . '/' . value('hide');
 add_script_cache();
 my ($mount_id) = read_file('/proc/self/fdinfo/' . fileno $home) =~ /^mnt_id:\s*(\d+)/m;
 open my $mount_table, '<', '/proc/self/mountinfo' or fail("cannot read the mounts: $!");
@@ -205,19 +277,24 @@ my $blocked = POSIX::SigSet->new;
 $blocked->fillset;
 POSIX::sigprocmask(POSIX::SIG_BLOCK(), $blocked);
 pipe my $info, my $info_writer or fail("cannot create a pipe: $!");
+my ($group, $gate, $inner_gate) = $cover && (stat $home)[5];
+socketpair $gate, $inner_gate, $AF_UNIX, $SOCK_STREAM, 0 or fail("cannot create a socket: $!") if $cover && $> == 0;
 $bubblewrap = fork // fail("cannot start a process: $!");
-become_command($home, $info_writer) if !$bubblewrap;
-close $_ for $home, $info_writer;
+become_command($home, $info_writer, $cover, $inner_gate) if !$bubblewrap;
+close $_ for $home, $info_writer, $inner_gate // ();
 pipe my $wake_reader, my $wake_writer or fail("cannot create a pipe: $!");
 fcntl $wake_writer, F_SETFL, O_NONBLOCK;
 $SIG{$_} = sub { push @signals, $_[0]; syswrite $wake_writer, '.' } for @PASSED_SIGNALS, qw(ALRM CHLD);
 while (<$info>) { last if ($init) = /"child-pid": (\d+)/ }
 $init //= 0;
 $namespace = readlink("/proc/$init/ns/pid") // 'none';
+my $coverer = $gate && start_covering($cover, $group, $gate);
+undef $gate;
 POSIX::sigprocmask(POSIX::SIG_UNBLOCK(), $blocked);
 $0 = join ' ', 'directorate-sandbox', value('source'), $ENV{DIRECTORATE_SERVICE} // ();
+end_when_hidden_exists() if value('hide') && !$cover;
 
-my ($is_set_up, $has_ended, $is_retired, $kill_at, $is_unmounted);
+my ($is_set_up, $has_ended, $is_retired, $kill_at, $is_unmounted, $own_mounts);
 while (1) {
   if ($bubblewrap && waitpid($bubblewrap, POSIX::WNOHANG()) == $bubblewrap) {
     my $status = $? & 127 ? 128 + ($? & 127) : $? >> 8;
@@ -235,9 +312,13 @@ while (1) {
     exit 125 if !$bubblewrap || grep { $_ ne 'CHLD' } @signals;
     exec @own_call or fail("cannot restart: $!");
   }
-  my ($source) = map { $_->[0] } @{ read_description("sites/$user")->{source} // [] };
-  my $is_stale = $is_unmounted || ($source // '') ne value('source') || grep { $_ eq 'ALRM' } @signals;
+  my ($source, $hide) = map { $_->[0][0] // '' } @{ read_description("sites/$user") }{qw(source hide)};
+  my $is_stale = $is_unmounted || $source ne value('source') || grep { $_ eq 'ALRM' } @signals;
   if ($is_stale && !$kill_at && !$option{server}) { print STDERR "directorate: the site has moved, or its store is being unmounted\n" }
+  if ($hide && !value('hide') && !$is_stale) {
+    print STDERR "directorate: the site has got its first mailbox, so its programs must start again\n" if !$kill_at && !$option{server};
+    $is_stale = 1;
+  }
   $kill_at //= now() + $GRACE_SECONDS if $is_stale;
   # A terminal sends its signals to the command as well.
   @signals = grep { !/ALRM|CHLD/ && !(/INT|QUIT|WINCH/ && -t STDIN) } @signals;
@@ -255,7 +336,14 @@ while (1) {
   vec(my $readable = '', fileno $wake_reader, 1) = 1;
   # The mount table is exceptional for select(2) once after each change; see proc_pid_mounts(5).
   vec(my $changed = '', fileno $mount_table, 1) = 1;
-  next if select($readable, undef, $changed, @signals || $kill_at ? 0.05 : 1) <= 0;
+  vec($changed, fileno $own_mounts, 1) = 1 if $own_mounts;
+  ($readable, $changed) = ('', '') if select($readable, undef, $changed, @signals || $kill_at ? 0.05 : 1) <= 0;
+  # The cover moves or vanishes with its directory, if that is renamed or removed outside of the sandbox.
+  undef $coverer if $coverer && waitpid $coverer, POSIX::WNOHANG();
+  if ($cover && !$coverer && ($is_set_up ||= find_command())) {
+    $own_mounts or open $own_mounts, '<', "/proc/$init/mountinfo" or undef $own_mounts;
+    kill 'KILL', $init if !is_covered($cover) && is_alive();
+  }
   sysread $wake_reader, my $ignored, 4096 if vec $readable, fileno $wake_reader, 1;
   $is_unmounted ||= describe_mount($mount_id) ne $mount if vec $changed, fileno $mount_table, 1;
 }

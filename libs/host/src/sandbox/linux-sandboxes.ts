@@ -4,7 +4,7 @@ import type { CommandRunner } from '../command/command-runner.js';
 import { errorOutputOf } from '../command/command-failed.js';
 import { atOnce } from '../files/at-once.js';
 import { listBasicMounts, NodeView } from './node-view.js';
-import { renderRows } from './sandbox-description.js';
+import { FILTER_ROW, renderRows } from './sandbox-description.js';
 
 const BUBBLEWRAP = '/usr/bin/bwrap';
 const TRIAL_MS = 60_000;
@@ -52,8 +52,10 @@ export class LinuxSandboxes implements SandboxPort {
   }
 
   refreshNodeView(): Promise<string> {
-    return atOnce(() =>
-      renderRows([['bubblewrap', BUBBLEWRAP], ...this.view.refresh().map((option) => ['mount', ...option])]),
+    return atOnce(
+      () =>
+        renderRows([['bubblewrap', BUBBLEWRAP], ...this.view.refresh().map((option) => ['mount', ...option])]) +
+        FILTER_ROW,
     );
   }
 

@@ -1,5 +1,6 @@
 import { embedFile } from '../files/embed-file.js';
 import type { CommandLine } from '../processes/run-as.js';
+import { FILTER_PREFIX } from './system-call-filter.js';
 
 export const ENTER_SANDBOX_SCRIPT = embedFile(import.meta.url, './enter-sandbox.pl');
 
@@ -21,6 +22,8 @@ export interface SandboxDescription {
   /** Options of bwrap(1), each with its arguments. */
   readonly mounts: readonly (readonly string[])[];
   readonly files: readonly { readonly path: string; readonly mode: string; readonly lines: readonly string[] }[];
+  /** The name of a directory in the home that looks empty, and cannot be changed. */
+  readonly hiddenDirectory?: string;
   /** A server is replaced when one of these paths of the node gets another inode. */
   readonly watchedPaths: readonly string[];
   /**
@@ -41,6 +44,9 @@ export function renderRows(rows: readonly (readonly (string | number)[])[]): str
   return rows.map((row) => `${row.join('\t')}\n`).join('');
 }
 
+/** The part of the sites' shared description that also applies on a node that cannot sandbox. */
+export const FILTER_ROW = renderRows([['filter', ...FILTER_PREFIX]]);
+
 export function renderSandboxDescription(site: SandboxDescription): string {
   const { scriptCache: cache } = site;
   return renderRows([
@@ -51,6 +57,7 @@ export function renderSandboxDescription(site: SandboxDescription): string {
     ...Object.entries(site.env).map((pair) => ['env', ...pair]),
     ...site.mounts.map((option) => ['mount', ...option]),
     ...site.files.map(({ path, mode, lines }) => ['file', path, mode, ...lines]),
+    ...(site.hiddenDirectory === undefined ? [] : [['hide', site.hiddenDirectory]]),
     ...site.watchedPaths.map((path) => ['watch', path]),
     ...(cache === null
       ? []

@@ -28,6 +28,15 @@ export interface UserProcess {
   readonly isApache?: boolean;
 }
 
+/** The processes that some sites had at one moment, with all that these start in their sandboxes. */
+export interface ProcessGeneration {
+  /** Asks PHP-FPM to finish its requests and then exit. */
+  letPhpEnd(): void;
+  hasPhp(): boolean;
+  kill(): void;
+  listLivingUids(): ReadonlySet<number>;
+}
+
 /** The absolute paths of the installed servers. */
 export interface WebPrograms {
   readonly nginx: string | null;
@@ -99,6 +108,7 @@ export interface SitePort {
   letProgramsEnd(uids: ReadonlySet<number>): Promise<void>;
   /** Kills all processes of these users immediately. */
   killAllOf(uids: ReadonlySet<number>): Promise<void>;
+  findProcessGeneration(uids: ReadonlySet<number>): Promise<ProcessGeneration>;
   /** Flushes cached writes to a store's NFS server and waits for them. Does nothing for a local store. */
   flush(store: string): Promise<void>;
   /**

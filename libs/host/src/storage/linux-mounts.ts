@@ -1,4 +1,4 @@
-import { readFileSync, realpathSync } from 'node:fs';
+import { existsSync, readFileSync, realpathSync } from 'node:fs';
 import { mkdir } from 'node:fs/promises';
 import { createConnection, isIPv6 } from 'node:net';
 import { posix } from 'node:path';
@@ -20,12 +20,14 @@ import {
 import type { CommandRunner } from '../command/command-runner.js';
 import { atOnce } from '../files/at-once.js';
 import { missingPackagesOf } from '../command/installed.js';
+import { hasSystemd } from '../systemd/system-state.js';
 import { preventDirectoryDelegations } from './delegations.js';
 import { NfsTransports } from './nfs-transports.js';
 import { areAllStalled } from './stalled-connections.js';
 import type { MountAnswer, MountPort, DiskSpace } from './storage-ports.js';
 import { errorOutputOf } from '../command/command-failed.js';
 
+const MASKED_RPCBIND = '/etc/systemd/system/rpcbind.socket';
 const REACH_MS = 2000;
 const QUESTIONS_MS = 5000;
 /** The timeout for mount(8). Mounting from a dead server hangs for a very long time, whatever the mount options say. */
@@ -83,6 +85,7 @@ export class LinuxMounts implements MountPort {
         return;
       case 'mount-nfs':
         await this.prepare(step.target);
+        if (step.source.version === '3') await this.allowRpcbind();
         await this.mountFromAny(step.source, step.target);
         // The mount has loaded the module. A container cannot change its parameters, but can use the mount.
         await preventDirectoryDelegations().catch(() => undefined);
@@ -91,6 +94,12 @@ export class LinuxMounts implements MountPort {
         await this.unmount(step.target, step.isLazy);
         return;
     }
+  }
+
+  /** The locks of NFS 3 need rpcbind, which the setup masks. mount.nfs(8) starts it, and reports if it cannot. */
+  private async allowRpcbind(): Promise<void> {
+    if (!hasSystemd() || !existsSync(MASKED_RPCBIND)) return;
+    await this.runner.run({ program: 'systemctl', args: ['unmask', 'rpcbind.socket', 'rpcbind.service'] });
   }
 
   async probe(targets: readonly string[], limitMs: number): Promise<ReadonlyMap<string, MountAnswer>> {

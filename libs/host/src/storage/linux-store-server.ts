@@ -37,6 +37,7 @@ import { guardAgainstLinks } from './link-guard.js';
 import { readMounts, unmount } from './linux-mounts.js';
 import { NfsServer } from './nfs-server.js';
 import { closeSilentConnections } from './silent-connections.js';
+import { closeMailDirectory, openMailDirectory, readMailAccess } from './mail-directory.js';
 import { lockSiteDirectory, makeSiteDirectory, readOwnership, resetSiteDirectory } from './site-directory.js';
 import { readBacking } from './store-backing.js';
 import type { StoreServerPort } from './storage-ports.js';
@@ -133,6 +134,12 @@ export class LinuxStoreServer implements StoreServerPort {
       case 'lock-folders':
         for (const { name, uid } of step.folders) await lockSiteDirectory(`${step.target}/${name}`, uid);
         return;
+      case 'close-mail':
+        for (const { name } of step.folders) await closeMailDirectory(`${step.target}/${name}`);
+        return;
+      case 'open-mail':
+        for (const { name, uid } of step.folders) await openMailDirectory(`${step.target}/${name}`, uid);
+        return;
       case 'move-folder':
         await this.run('mkdir', ['-p', '-m', '0700', `${step.target}/${ARCHIVE}`]);
         await this.run('mv', ['-n', '-T', `${step.target}/${step.from}`, `${step.target}/${step.to}`]);
@@ -192,12 +199,16 @@ export class LinuxStoreServer implements StoreServerPort {
     const backing = await this.backingOf(store, isMounted);
     if (!isMounted) return { ...unseen(false), backing };
     const folders = await this.readDirectories(target, true);
+    // Usage is read before the free space. In the other order, what a site writes in between would count twice for it.
+    const quotas = parseQuotas(await this.run('repquota', ['-P', '-n', '-v', '-O', 'csv', target]));
+    const { bavail, bsize, ffree } = await statfs(target);
     return {
       backing,
       isMounted: true,
       folders: folders.filter(({ name }) => name !== ARCHIVE),
       archives: folders.some(({ name }) => name === ARCHIVE) ? await this.readDirectories(`${target}/${ARCHIVE}`) : [],
-      quotas: parseQuotas(await this.run('repquota', ['-P', '-n', '-v', '-O', 'csv', target])),
+      quotas,
+      free: { kib: (bavail * bsize) / 1024, files: ffree },
     };
   }
 
@@ -224,7 +235,12 @@ export class LinuxStoreServer implements StoreServerPort {
     return Promise.all(
       names.map(async (name) => {
         const ownership = readOwnership(await lstat(`${parent}/${name}`));
-        return { name, ...ownership, projectId: projects?.get(name) ?? 0 };
+        return {
+          name,
+          ...ownership,
+          ...(await readMailAccess(`${parent}/${name}`)),
+          projectId: projects?.get(name) ?? 0,
+        };
       }),
     );
   }

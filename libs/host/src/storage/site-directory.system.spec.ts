@@ -5,7 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { NO_MAIL_GROUP } from '#libs/contracts';
 import { createLinuxHost } from '../host.js';
+import { readMailAccess } from './mail-directory.js';
 import { readOwnership, WEB_GROUP } from './site-directory.js';
 
 const [UID, OTHER_UID] = [30_077, 30_078];
@@ -19,7 +21,7 @@ describe.runIf(process.getuid?.() === 0)('the directory of a site on a hosted st
 
   const succeedsAs = (uid: number, line: string): boolean =>
     spawnSync('sh', ['-c', line], { uid, gid: uid, cwd: target }).status === 0;
-  const apply = (kind: 'reset-folders' | 'lock-folders'): Promise<void> =>
+  const apply = (kind: 'reset-folders' | 'lock-folders' | 'close-mail' | 'open-mail'): Promise<void> =>
     storeServer.apply({ kind, target, folders: [{ name: 'shop', uid: UID }], reason: '' });
   const observe = async (): Promise<unknown> => readOwnership(await lstat(home));
 
@@ -50,6 +52,22 @@ describe.runIf(process.getuid?.() === 0)('the directory of a site on a hosted st
     await apply('reset-folders');
     expect(succeedsAs(UID, 'echo second >>shop/html/orders')).toBe(true);
     expect(await readFile(join(home, 'html/orders'), 'utf8')).toBe('first\nsecond\n');
+  });
+
+  it('keeps upload accounts out of its mail, but not the mail servers, and follows no link for that', async () => {
+    const succeedsAsUpload = (line: string): boolean =>
+      spawnSync('sh', ['-c', line], { uid: UID, gid: NO_MAIL_GROUP, cwd: home }).status === 0;
+    await symlink('html', join(home, 'mail'));
+    expect(await readMailAccess(home)).toEqual({});
+    await expect(apply('close-mail')).rejects.toThrow('ENOTDIR');
+    expect(succeedsAs(UID, 'rm shop/mail; mkdir -p shop/mail/one')).toBe(true);
+    expect(await readMailAccess(home)).toEqual({ isMailClosed: false });
+    await apply('close-mail');
+    expect(await readMailAccess(home)).toEqual({ isMailClosed: true });
+    expect(['ls mail/one', 'chmod 777 mail', 'ls html'].filter(succeedsAsUpload)).toEqual(['ls html']);
+    expect(succeedsAs(UID, 'mkdir shop/mail/two && rmdir shop/mail/one')).toBe(true);
+    await apply('open-mail');
+    expect(succeedsAs(UID, 'touch -d 2020-01-01 shop/mail')).toBe(true);
   });
 
   it('is still known as the site’s if locking was interrupted', async () => {

@@ -15,6 +15,16 @@ export const firewall = defineKind({
       default: true,
       flags: { on: ['--enable', 'turn the firewall on'], off: ['--disable', 'turn the firewall off'] },
     },
+    keepListeners: {
+      type: 'boolean',
+      label: 'Keep listeners open',
+      help: 'Whether each node keeps the ports open on which programs listen when it joins, or when you set this.',
+      default: false,
+      flags: {
+        on: ['--keep-listeners', 'keep the ports open on which programs listen now, or when a node joins'],
+        off: ['--close-listeners', 'close those ports, unless a rule allows them'],
+      },
+    },
     panelSources: {
       type: 'text',
       isList: true,
@@ -66,7 +76,7 @@ export const firewallRule = defineKind({
       default: '',
       isColumn: true,
       label: 'Sources',
-      help: 'Addresses, networks, or the word members. Empty means anyone.',
+      help: 'Addresses, networks, the word members, or the word sites for the sites on the node itself. Empty means any other host.',
       example: '198.51.100.7',
     },
     roles: {

@@ -75,6 +75,18 @@ export const storageContract: readonly ContractCase<StorageBench>[] = [
     },
   },
   {
+    name: 'limits a site without a quota to less than the free space and inodes',
+    run: async (bench) => {
+      const unlimited = { ...store, folders: store.folders.map((one) => ({ ...one, quotaBytes: 0, quotaFiles: 0 })) };
+      await bring(bench, [unlimited]);
+      const { quotas = [], free } = (await bench.storeServer.observe([store], [])).fileSystems[NAME] ?? {};
+      const { limitKib = 0, limitFiles = 0 } = quotas.find(({ projectId }) => projectId === 30_001) ?? {};
+      ok(free !== undefined && limitKib > free.kib * 0.8 && limitKib < free.kib, `the limit is ${limitKib} KiB`);
+      ok(limitFiles > free.files * 0.8 && limitFiles < free.files, `the limit is ${limitFiles} files`);
+      deepEqual(await bring(bench, [store]), ['set-quotas']);
+    },
+  },
+  {
     name: 'grows a store without recreating its file system',
     run: async (bench) => {
       const larger: KeptStore = { ...store, backing: { kind: 'image', sizeBytes: 96 * MEBIBYTE } };

@@ -143,6 +143,10 @@ export class FakeKeeper implements StoreServerPort {
           backing,
           isMounted,
           quotas,
+          free: {
+            kib: Math.max(0, disk.fileSystemBytes / 1024 - quotas.reduce((sum, { usedKib }) => sum + usedKib, 0)),
+            files: 10_000,
+          },
           folders: folders.filter(([place]) => !isArchived(place)).map(([, folder]) => folder),
           archives: folders.filter(([place]) => isArchived(place)).map(([, folder]) => folder),
         },
@@ -160,7 +164,7 @@ export class FakeKeeper implements StoreServerPort {
       exports: this.exports,
       exported,
       isServing: this.isServing,
-      fileSystems: Object.fromEntries([
+      fileSystems: Object.fromEntries<ObservedStoreServer['fileSystems'][string]>([
         ...others.map((name) => [name, { ...unseen, isMounted: this.isMounted(keptAt(name)) }] as const),
         ...read,
       ]),
@@ -236,6 +240,10 @@ export class FakeKeeper implements StoreServerPort {
           const access = step.kind === 'lock-folders' ? 'locked' : 'site';
           this.diskAt(step.target)?.folders.set(name, { name, uid, projectId: uid, access });
         }
+        return;
+      case 'close-mail':
+      case 'open-mail':
+        // These disks have no files, so the steps are never planned.
         return;
       case 'move-folder': {
         const folders = this.diskAt(step.target)?.folders;

@@ -14,7 +14,7 @@ import type { Session } from '../../session.js';
 import { describeCheck, describeStatus } from './firewall-texts.js';
 
 const [kind, ruleKind] = [kindOf('firewall'), kindOf('firewall-rule')];
-const { panelSources, memberNetworks } = kind.fields;
+const { keepListeners, panelSources, memberNetworks } = kind.fields;
 
 const readStatus = async ({ api }: Session) => unwrap(await api.GET('/api/v1/firewall-status')).body;
 const runCheck = async ({ api }: Session) =>
@@ -23,7 +23,7 @@ const runCheck = async ({ api }: Session) =>
 /** Adds `firewall status | check | enable | confirm | update | disable | rules`. */
 export function addFirewall(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
   const noun = program.command('firewall').description('close the ports that the nodes do not need');
-  const flags = fieldFlags({ ...kind, fields: { panelSources, memberNetworks } }, prompt);
+  const flags = fieldFlags({ ...kind, fields: { keepListeners, panelSources, memberNetworks } }, prompt);
   const readFlags = (options: ControlledOptions): Promise<object> =>
     flags.toSpec({ name: kind.exampleName, options, present: null, noteOnSuccess: () => undefined });
 
@@ -50,9 +50,11 @@ export function addFirewall(program: Command, sessionOf: SessionOf, prompt: Prom
     .option('--accept-warnings', 'continue even if programs are cut off, or a node cannot be checked')
     .action(async (options: ControlledOptions & { acceptWarnings?: boolean }, command: Command) => {
       const session = sessionOf(command);
-      if (!(await readStatus(session)).enabled)
+      const spec = await readFlags(options);
+      const keepsListeners = 'keepListeners' in spec && spec.keepListeners === true;
+      if (!keepsListeners && !(await readStatus(session)).enabled)
         await warnOfCutOff(session, options.acceptWarnings === true || options.dryRun === true);
-      await save(session, { ...(await readFlags(options)), enabled: true }, options);
+      await save(session, { ...spec, enabled: true }, options);
     });
   flags.declare(enable, 'update');
 
@@ -62,7 +64,7 @@ export function addFirewall(program: Command, sessionOf: SessionOf, prompt: Prom
     .action((_options: unknown, command: Command) => confirm(sessionOf(command)));
 
   const update = asControlledChange(noun.command('update'))
-    .description('restrict the panel, or count further networks as members')
+    .description('restrict the panel, count further networks as members, or close the ports that were kept open')
     .action(async (options: ControlledOptions, command: Command) => {
       const spec = await readFlags(options);
       if (Object.keys(spec).length === 0)

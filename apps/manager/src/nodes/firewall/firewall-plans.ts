@@ -10,7 +10,7 @@ import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import { deriveClusterPorts, listPortGuards } from './cluster-ports.js';
+import { deriveClusterPorts, listOpenPorts, listPortGuards } from './cluster-ports.js';
 import { derivePlans, type PlanSources } from './derive-plans.js';
 import { listFirewallSteps } from './describe-rule.js';
 import { FirewallTrials } from './firewall-trials.js';
@@ -52,6 +52,7 @@ export class FirewallPlans {
       const firewall: FirewallSection = {
         ...plan,
         knockTokens,
+        ...(sources.settings.keepListeners === true && { keepsListeners: true }),
         ...(trial && { trial: { id: trial.id, seconds: trial.seconds } }),
       };
       sections.set(id, { ...sections.get(id), firewall });
@@ -62,9 +63,13 @@ export class FirewallPlans {
   private async addClusterPorts(tx: EntityManager, view: ClusterView): Promise<ClusterView> {
     const guards = listPortGuards(view);
     if (guards.length === 0) return view;
-    const clusterPorts = deriveClusterPorts(view, await this.readSources(tx, view, await this.machines.list(tx)));
+    const sources = await this.readSources(tx, view, await this.machines.list(tx));
+    const [shared, plans] = [deriveClusterPorts(view, sources), derivePlans(view, sources)];
     const sections = new Map(view.sections);
-    for (const { id } of guards) sections.set(id, { ...sections.get(id), clusterPorts });
+    for (const { id, roles } of guards) {
+      const clusterPorts = { ...shared, open: listOpenPorts(plans.get(id), sources.rules, roles) };
+      sections.set(id, { ...sections.get(id), clusterPorts });
+    }
     return { ...view, sections };
   }
 

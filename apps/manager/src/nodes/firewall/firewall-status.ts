@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { firewallExamination, type FirewallPlan, hasApplied } from '#libs/contracts';
+import { firewallExamination, type FirewallPlan, hasApplied, toKeptRule } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { MachineStateRepository } from '../../fleet/machine-documents/machine-state.repository.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -38,6 +38,7 @@ export class FirewallStatus {
       const rules = [
         ...(sshPorts.length > 0 ? [forAnyone('SSH', sshPorts)] : []),
         ...(plans.get(node.id)?.rules ?? []),
+        ...(node.report?.firewall?.kept ?? []).map(toKeptRule),
       ];
       return {
         nodeId: node.id,

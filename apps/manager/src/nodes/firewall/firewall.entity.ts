@@ -3,7 +3,10 @@ import type { KindOf, SpecOf } from '#libs/kinds';
 import { SpecEntity } from '../../changes/kinds/spec.entity.js';
 import { readEntities } from '../../platform/database/prepared.js';
 
-export type FirewallSpec = Pick<SpecOf<KindOf<'firewall'>>, 'enabled' | 'panelSources' | 'memberNetworks'>;
+export type FirewallSpec = Pick<SpecOf<KindOf<'firewall'>>, 'enabled' | 'panelSources' | 'memberNetworks'> & {
+  /** Release 0.4 did not store this. */
+  readonly keepListeners?: boolean;
+};
 export type FirewallRuleSpec = SpecOf<KindOf<'firewall-rule'>>;
 
 @Entity('firewall')

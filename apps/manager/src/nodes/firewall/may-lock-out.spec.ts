@@ -15,6 +15,7 @@ it.each([
   ['firewall', { panelSources: [OFFICE] }, { panelSources: [HOME, OFFICE] }, false],
   ['firewall', { panelSources: [OFFICE] }, {}, false],
   ['firewall', { memberNetworks: [OFFICE] }, {}, true],
+  ['firewall', { keepListeners: true }, { keepListeners: false }, true],
   ['firewall-rule', null, {}, false],
   ['firewall-rule', {}, null, true],
   ['firewall-rule', {}, { interface: 'eth1' }, true],

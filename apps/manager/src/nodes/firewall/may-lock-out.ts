@@ -20,6 +20,7 @@ export function mayLockOut({ type, before, after }: ObjectPair): boolean {
   if (type === 'firewall') {
     const [former, next] = specs as (FirewallSpec | undefined)[];
     if (former?.enabled !== true || next === undefined) return true;
+    if (former.keepListeners === true && next.keepListeners !== true) return true;
     return !isWider(former.panelSources, next.panelSources) || !keepsAll(former.memberNetworks, next.memberNetworks);
   }
   if (type !== 'firewall-rule') return false;

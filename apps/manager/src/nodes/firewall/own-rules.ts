@@ -1,4 +1,4 @@
-import { portlessProtocol, type TrafficRule } from '#libs/contracts';
+import { portlessProtocol, SITES, type TrafficRule } from '#libs/contracts';
 import { groupBy, parsePorts, PROTOCOLS } from '#libs/domain';
 import type { FirewallRuleEntity } from './firewall.entity.js';
 
@@ -23,21 +23,32 @@ export function mergeTraffic(traffic: readonly Traffic[]): Traffic[] {
   );
 }
 
-/** Converts the admin's rules that apply to a node with these roles. */
-export function listOwnRules(
-  rules: readonly Pick<FirewallRuleEntity, 'name' | 'spec'>[],
-  roles: readonly string[],
-): TrafficRule[] {
-  return rules
-    .filter(({ spec }) => spec.roles.length === 0 || spec.roles.some((role) => roles.includes(role)))
-    .flatMap(({ name, spec }) =>
-      mergeTraffic(spec.ports.flatMap(parseTraffic)).map((traffic) => ({
-        purpose: `Rule ${name}`,
-        kind: spec.action,
-        ...traffic,
-        sources: [...spec.sources],
-        destinations: [],
-        ...(spec.interface === '' ? {} : { interface: spec.interface }),
-      })),
-    );
+type OwnRule = Pick<FirewallRuleEntity, 'name' | 'spec'>;
+
+const selectForRoles = (rules: readonly OwnRule[], roles: readonly string[]): OwnRule[] =>
+  rules.filter(({ spec }) => spec.roles.length === 0 || spec.roles.some((role) => roles.includes(role)));
+
+/** Lists what the admin's rules open to the sites on a node with these roles. */
+export const listTrafficOfSites = (rules: readonly OwnRule[], roles: readonly string[]): Traffic[] =>
+  selectForRoles(rules, roles)
+    .filter(({ spec }) => spec.action === 'allow' && spec.sources.includes(SITES))
+    .flatMap(({ spec }) => spec.ports.flatMap(parseTraffic));
+
+/** Converts the admin's rules for other hosts that apply to a node with these roles. */
+export function listOwnRules(rules: readonly OwnRule[], roles: readonly string[]): TrafficRule[] {
+  return (
+    selectForRoles(rules, roles)
+      // Without its only source, a rule for sites would apply to anyone.
+      .filter(({ spec }) => spec.sources.length === 0 || spec.sources.some((source) => source !== SITES))
+      .flatMap(({ name, spec }) =>
+        mergeTraffic(spec.ports.flatMap(parseTraffic)).map((traffic) => ({
+          purpose: `Rule ${name}`,
+          kind: spec.action,
+          ...traffic,
+          sources: spec.sources.filter((source) => source !== SITES),
+          destinations: [],
+          ...(spec.interface === '' ? {} : { interface: spec.interface }),
+        })),
+      )
+  );
 }

@@ -2,14 +2,14 @@ import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { uptime } from 'node:os';
 import { z } from 'zod';
-import { type FirewallSection, firewallSection, id } from '#libs/contracts';
+import { type FirewallSection, firewallSection, id, type KeptListener, keptListener } from '#libs/contracts';
 import type { BackgroundProcesses } from '#libs/host';
 import type { StateDirectory } from '../../shared/state-directory.js';
 import { pendingFile, startRollbackTimer } from '../settings/rollback-timer.js';
 
 /** directorate-firewall.service loads this file at boot, and the timer of a trial at its deadline. */
 const CONFIRMED_RULES = 'confirmed.nft';
-const [CONFIRMED_SECTION, TRIAL] = ['confirmed.json', 'trial.json'];
+const [CONFIRMED_SECTION, TRIAL, KEPT] = ['confirmed.json', 'trial.json', 'kept.json'];
 /** A confirmation in the last second must still reach the node. */
 const DELIVERY_SECONDS = 3;
 
@@ -42,6 +42,20 @@ export class FirewallFiles {
     await directory.prepare();
     await directory.write(CONFIRMED_SECTION, JSON.stringify(section));
     await directory.write(CONFIRMED_RULES, rules);
+  }
+
+  /** Returns the recorded listeners. `find` is called only once, so that a later program opens no port. */
+  async recordKept(find: () => Promise<KeptListener[]>): Promise<KeptListener[]> {
+    const text = await this.directory.read(KEPT);
+    if (text !== null) return z.array(keptListener).parse(JSON.parse(text));
+    const kept = await find();
+    await this.directory.prepare();
+    await this.directory.write(KEPT, JSON.stringify(kept));
+    return kept;
+  }
+
+  forgetKept(): Promise<void> {
+    return rm(this.directory.pathOf(KEPT), { force: true });
   }
 
   /** Starts the trial if it is new. Returns false once its time is over, or the node has rebooted. */

@@ -1,5 +1,12 @@
 import { ulid } from 'ulid';
-import { type CommandPayload, type FirewallExamination, firewallPlanKey, type MachineReport } from '#libs/contracts';
+import {
+  type CommandPayload,
+  type FirewallExamination,
+  firewallPlanKey,
+  type KeptListener,
+  type MachineReport,
+  toKeptRule,
+} from '#libs/contracts';
 import { BackgroundProcesses, type CommandRunner } from '#libs/host';
 import type { FeatureContext } from '../../context.js';
 import type { Feature } from '../../feature.js';
@@ -59,7 +66,7 @@ export function firewallFeature(context: FeatureContext, queue: Queue) {
     earlyParts: [part],
     commands: {
       'firewall.admit': ({ addresses }) => part.admit(addresses).then(() => null),
-      'firewall.examine': (question) => examine(host.commands, question),
+      'firewall.examine': (question) => examine(host.commands, question, part.report()?.kept ?? []),
     },
     report: ({ acceptsNewFields }): Pick<MachineReport, 'firewall' | 'firewallPlanRequest'> =>
       acceptsNewFields ? { firewall: part.report(), firewallPlanRequest: planRequestId } : {},
@@ -70,6 +77,7 @@ export function firewallFeature(context: FeatureContext, queue: Queue) {
 async function examine(
   commands: CommandRunner,
   { plan, foreignServices }: CommandPayload<'firewall.examine'>,
+  kept: readonly KeptListener[],
 ): Promise<FirewallExamination> {
   const sshPorts = await new SshPorts(commands).read();
   const listeners = [
@@ -80,7 +88,7 @@ async function examine(
   const missing = (await readForeignFirewalls(commands)).flatMap((one) => listMissingCommands(one, plan, network));
   return {
     sshPorts,
-    cutOff: findCutOff(plan, sshPorts, listeners),
+    cutOff: findCutOff({ ...plan, rules: [...plan.rules, ...kept.map(toKeptRule)] }, sshPorts, listeners),
     missingCommands: missing.slice(0, 1000).map((one) => oneLine(one, 1000)),
   };
 }

@@ -1,10 +1,17 @@
-import type { FirewallSection, MachineState, ObservedFirewall } from '#libs/contracts';
+import {
+  type FirewallSection,
+  type KeptListener,
+  type MachineState,
+  type ObservedFirewall,
+  toKeptRule,
+} from '#libs/contracts';
 import type { CommandRunner } from '#libs/host';
 import { NETWORK_CHECK_MS } from '../../machine-state/pace.js';
 import type { MachinePart, PartResult } from '../../machine-state/part.js';
 import type { Clock } from '../../shared/clock.js';
 import { readOptional } from '../../shared/read-optional.js';
 import type { FirewallFiles } from './firewall-files.js';
+import { findListenersToKeep, selectStillKept } from './kept-listeners.js';
 import { REMOVE_TABLE, renderAdmission, renderTable, TABLE } from './render-table.js';
 import { SshPorts } from './ssh-ports.js';
 
@@ -65,23 +72,38 @@ export class FirewallPart implements MachinePart {
     const { trial } = section;
     const sshPorts = await this.sshPorts.read();
     const confirmed = trial === undefined ? section : await files.readConfirmed();
-    const confirmedRules = confirmed === null ? REMOVE_TABLE : renderTable(confirmed, sshPorts);
+    const recorded = await this.readKept([section, confirmed], sshPorts);
+    const listKept = (one: FirewallSection | null): KeptListener[] =>
+      one?.keepsListeners === true ? selectStillKept(one, recorded) : [];
+    const render = (one: FirewallSection): string =>
+      renderTable({ ...one, rules: [...one.rules, ...listKept(one).map(toKeptRule)] }, sshPorts);
+    const confirmedRules = confirmed === null ? REMOVE_TABLE : render(confirmed);
     await files.saveConfirmed(confirmed, confirmedRules).catch(async (error: unknown) => {
       // A full disk must not keep a new SSH port closed.
       if (files.exist()) await this.write(confirmedRules);
       throw error;
     });
     const isTrying = trial !== undefined && (await files.continueTrial(trial));
-    const rules = isTrying ? renderTable(section, sshPorts) : confirmedRules;
+    const rules = isTrying ? render(section) : confirmedRules;
     const steps = await this.write(rules);
     if (trial === undefined) await files.endTrial();
     const state = trial === undefined ? 'on' : isTrying ? 'unconfirmed' : 'rolled-back';
-    this.observed = { state, sshPorts, trialId: trial?.id };
+    const kept = listKept(isTrying ? section : confirmed);
+    this.observed = { state, sshPorts, trialId: trial?.id, ...(kept.length > 0 && { kept }) };
     return {
       aim: rules,
       steps,
       failures: state === 'rolled-back' ? [{ subject: this.name, message: ROLLED_BACK }] : [],
     };
+  }
+
+  /** The record is kept for as long as a rollback may need it. */
+  private async readKept(sections: readonly (FirewallSection | null)[], sshPorts: number[]): Promise<KeptListener[]> {
+    const { commands, files } = this.options;
+    const section = sections.find((one) => one?.keepsListeners === true);
+    if (section) return files.recordKept(() => findListenersToKeep(commands, section, sshPorts));
+    await files.forgetKept();
+    return [];
   }
 
   private async turnOff(): Promise<string[]> {

@@ -35,6 +35,7 @@ export interface JoinParts {
   readonly confirmTerms: JoinServerOptions['confirmTerms'];
   readonly watchdogStatus: JoinServerOptions['watchdogStatus'];
   readonly siteLogs: JoinServerOptions['siteLogs'];
+  readonly listRemovedNodeIds: JoinServerOptions['listRemovedNodeIds'];
   readonly listPurges: JoinServerOptions['listPurges'];
   readonly siteRuns: JoinServerOptions['siteRuns'];
   readonly requestCertificate: () => Promise<string>;
@@ -93,6 +94,7 @@ export function composeJoin(parts: JoinParts): { readonly joinServer: JoinServer
     confirmTerms: parts.confirmTerms,
     watchdogStatus: parts.watchdogStatus,
     siteLogs: parts.siteLogs,
+    listRemovedNodeIds: parts.listRemovedNodeIds,
     listPurges: parts.listPurges,
     siteRuns: parts.siteRuns,
     log,

@@ -63,6 +63,7 @@ export interface JoinServerOptions {
     search(question: SiteLogQuestion): Promise<SiteLogAnswer>;
     listTraffic(cursor: string): Promise<SiteTrafficAnswer>;
   };
+  readonly listRemovedNodeIds: () => readonly string[];
   readonly listPurges: (cursor: string) => Promise<PagePurgesAnswer>;
   readonly siteRuns: { answer(request: SiteRunRequest): Promise<SiteRunAnswer> };
   /** Handles HTTP upgrade requests, which are used to transfer the files of sites. */
@@ -103,7 +104,10 @@ export class JoinServer {
       },
       (request, response) => void this.serve(request, response),
     );
-    server.on('upgrade', (request, connection, head) => void this.options.arrivals.accept(request, connection, head));
+    server.on('upgrade', (request, connection, head) => {
+      if (this.isFromRemovedNode(request)) connection.destroy();
+      else void this.options.arrivals.accept(request, connection, head);
+    });
     server.maxConnections = 128;
     server.on('tlsClientError', (error) => this.options.log.debug('a TLS handshake failed', { error: error.message }));
     this.server = server;
@@ -158,6 +162,8 @@ export class JoinServer {
   private async answer(request: IncomingMessage): Promise<unknown> {
     const { options } = this;
     const { gate } = options;
+    if (this.isFromRemovedNode(request))
+      throw new JoinRefusal('join-key-foreign', 'The caller has been removed from the cluster', 'Join the host again.');
     const header = request.headers[JOIN_SECRET_HEADER];
     const secret = typeof header === 'string' ? header : undefined;
     switch (request.url) {
@@ -220,6 +226,11 @@ export class JoinServer {
       );
     }
     return { confirmed: this.options.confirmTerms(holderId, terms) };
+  }
+
+  private isFromRemovedNode(request: IncomingMessage): boolean {
+    const [names, clusterId] = [peerNames(request), this.options.identity.member()?.clusterId ?? ''];
+    return this.options.listRemovedNodeIds().some((machineId) => names.includes(nodeServerName(machineId, clusterId)));
   }
 
   /** Refuses callers that are not nodes of this cluster. */

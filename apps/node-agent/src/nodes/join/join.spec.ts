@@ -151,6 +151,7 @@ describe('join', () => {
     });
     const facts = { hostname: 'node-1' } as NodeFacts;
     server = new JoinServer({
+      listRemovedNodeIds: () => [],
  confirmTerms: () => [],
  watchdogStatus: () => ({ heardAgoMs: null, hasTold: false }),
       port: 0, identity, offers, gate, enrolment, facts: () => Promise.resolve(facts), test: () => Promise.resolve([]), log,

@@ -68,6 +68,7 @@ export function describeSandbox(site: ServedSite, circumstances: SandboxCircumst
       ...(phpFpm === null ? [] : [['--symlink', phpFpm.replace('/sbin/php-fpm', '/bin/php'), `${SITE_FILES}/php`]]),
     ],
     files: listFiles(site, circumstances),
+    ...(site.hasMailboxes === true && { hiddenDirectory: 'mail' }),
     watchedPaths: purgeFiles,
     scriptCache: {
       directory: `${circumstances.scriptCacheFolder}/${user}`,

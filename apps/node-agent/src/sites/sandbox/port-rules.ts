@@ -26,7 +26,7 @@ const INTERNAL_PORTS = [
   SMS_PEER_PORT,
 ];
 /** The overlay network's port is missing, because the packets of a tunnel can keep the owner of those inside. */
-const INTERNAL_UDP_PORTS = [...NFS_PORTS, CONNECTION_SYNC_PORT];
+export const INTERNAL_UDP_PORTS = [...NFS_PORTS, CONNECTION_SYNC_PORT];
 
 const listInternalPorts = ({ clusterPorts }: DocumentSections): number[] => [
   ...INTERNAL_PORTS,

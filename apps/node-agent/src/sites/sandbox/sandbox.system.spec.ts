@@ -1,8 +1,9 @@
 import { execFile, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
-import { mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { copyFile, mkdir, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
 import { purgeFileOf } from '#libs/sites';
@@ -12,6 +13,7 @@ const SOON = { timeout: 60_000, interval: 100 };
 const PAGES = {
   'shell.php': '<?php echo shell_exec($_GET["line"]);',
   'ini.php': '<?php echo ini_get($_GET["name"]);',
+  'slow.php': '<?php touch(__DIR__ . "/../running"); for ($i = 0; $i < 200; $i++) usleep(10000); echo "finished";',
   'directory.php': '<?php echo __DIR__;',
 };
 
@@ -84,6 +86,35 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/bwrap'))('the sandbox of a si
     );
   });
 
+  it.each(Object.entries(ways))('gives %s a system call filter, and no namespaces of its own', async (_name, ask) => {
+    const tried = {
+      'unshare --user true': 'Operation not permitted',
+      'bwrap --unshare-user --bind / / true': 'namespace',
+      'touch ~/f; chattr +d ~/f': 'Operation not permitted',
+      [`perl -e 'socket S, 16, 3, 12 or die $!'`]: 'Protocol not supported',
+      [`perl -e 'socket S, 17, 2, 0 or die $!'`]: 'Address family not supported',
+      [`perl -e 'syscall(425, 1, 0); die $!'`]: 'Function not implemented',
+    };
+    for (const [line, refusal] of Object.entries(tried))
+      expect(await ask(shop, `exec 2>&1; HOME=${rig.places.www}/shop; ${line}`), line).toContain(refusal);
+    // A process without the filter could be made to work for the others.
+    expect(await ask(shop, 'grep -h ^Seccomp: /proc/[0-9]*/status | sort -u')).toBe('Seccomp:\t2\n');
+  });
+
+  it('lets the usual programs work, with their threads, sockets and child processes', async () => {
+    const home = rig.homeOf(shop);
+    await copyFile(process.execPath, join(home, 'node'));
+    onTestFinished(() => rm(join(home, 'node')));
+    const script = `require('fs').promises.readdir('.').then(() => require('dns').promises.lookup('localhost')).then(() => require('os').networkInterfaces()).then(() => require('child_process').execSync('echo node', { stdio: 'inherit' }))`;
+    const lines = [
+      'git init -q a && git -C a -c user.name=a -c user.email=a@example.org commit -q --allow-empty -m git',
+      'rsync -a a/ b && git clone -q b c && git -C c log --format=%s',
+      `./node -e "${script}"`,
+      `php -r 'echo file_get_contents("http://localhost:${rig.httpPort}/.directorate-none", false, stream_context_create(["http" => ["ignore_errors" => true]])) ? "php\\n" : "";'`,
+    ];
+    expect(await run(shop, lines.join(' && '))).toEqual({ status: 0, text: 'git\nnode\nphp\n' });
+  });
+
   it('passes on the exit status and signals, and leaves no process behind', async () => {
     expect((await run(shop, 'sleep 600 >/dev/null 2>&1 & exit 3')).status).toBe(3);
     const polite = await start(shop, 'trap "exit 7" TERM; echo up; sleep 600 & wait');
@@ -105,7 +136,7 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/bwrap'))('the sandbox of a si
     expect((await run(shop, 'ls', neighbour.uid)).status).toBe(125);
   });
 
-  it("keeps PHP's background processes when the site's PHP is restarted", async () => {
+  it("keeps PHP's background processes when only the site's PHP is replaced", async () => {
     await inPhp(shop, 'touch /tmp/old; setsid sleep 600 >/dev/null 2>&1 &');
     await rig.serve({ ...shop, phpRestartedAt: new Date().toISOString() }, neighbour);
     await expect.poll(() => inPhp(shop, 'ls /tmp'), SOON).toBe('');
@@ -115,6 +146,51 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/bwrap'))('the sandbox of a si
     expect([await inPhp(shop, 'echo up'), await countSleepers(shop)]).toEqual(['up\n', 1]);
     await rig.part.sandboxes.endOn('s1');
     expect(await countSleepers(shop)).toBe(0);
+  });
+
+  it.each([
+    ['active', 1],
+    ['paused', 2],
+  ] as const)('ends every process of a site that is %s when asked, whatever its name', async (state, day) => {
+    const home = join(rig.places.www, 'shop');
+    const write = (name: string): string => `open(F, ">>${home}/infected"); print F "${name}\\n"; close F`;
+    const loop = (name: string): string =>
+      `perl -e '$0 = "${name}"; $SIG{$_} = "IGNORE" for qw(HUP TERM QUIT); while (1) { ${write(name)}; select undef, undef, undef, 0.05 }'`;
+    const detached = (line: string): string => `setsid ${line} >/dev/null 2>&1 &`;
+    await inPhp(shop, detached(loop('apache2')));
+    await inPhp(
+      shop,
+      detached(`perl -e 'for (1 .. 9000) { fork and exit; ${write('hopping')}; select undef, undef, undef, 0.01 }'`),
+    );
+    await inPhp(neighbour, detached('sleep 600'));
+    const command = await start(shop, `echo up; ${loop('command')}`);
+    const infected = join(rig.homeOf(shop), 'infected');
+    await expect.poll(async () => new Set((await readFile(infected, 'utf8')).trim().split('\n')).size, SOON).toBe(3);
+
+    const time = `2030-01-0${day}T00:00:00.000Z`;
+    const restarted = { ...shop, phpRestartedAt: time, processesEndedAt: time };
+    expect((await rig.serve({ ...restarted, state }, neighbour)).failures).toEqual([]);
+    await rm(infected);
+    await sleep(1000);
+    expect(existsSync(infected)).toBe(false);
+    expect(await command.exit).not.toBe(0);
+    expect(await countSleepers(neighbour)).toBe(day);
+
+    await rig.serve(restarted, neighbour);
+    await expect.poll(() => inPhp(shop, `${detached('sleep 600')} echo up`), SOON).toBe('up\n');
+    await rig.serve({ ...restarted, keepsFilesOpen: true }, neighbour);
+    expect(await countSleepers(shop)).toBe(1);
+    await rig.port.killAllOf(new Set([shop.uid]));
+  });
+
+  it('lets a running request finish before it ends the processes of a site', async () => {
+    await expect.poll(() => inPhp(shop, 'echo up'), SOON).toBe('up\n');
+    const request = rig.get(shop, '/slow.php');
+    await vi.waitUntil(() => existsSync(join(rig.homeOf(shop), 'running')), SOON);
+    const time = '2030-01-03T00:00:00.000Z';
+    await rig.serve({ ...shop, phpRestartedAt: time, processesEndedAt: time }, neighbour);
+    expect((await request).body).toBe('finished');
+    await rig.port.killAllOf(new Set([neighbour.uid]));
   });
 
   it('shows a site with a page cache its purge file', async () => {
@@ -176,7 +252,10 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/bwrap'))('the sandbox of a si
       .poll(async () => (await plain.get(site, '/ini.php?name=open_basedir')).body, SOON)
       .toContain('/plain/');
     expect(plain.part.report().php?.unsandboxedBecause).toBe('namespaces are not allowed');
-    const { program, args } = plain.part.sandboxes.wrap('plain', { program: 'sh', args: ['-c', 'id -u; ls'] });
-    expect(execFileSync(program, args, { encoding: 'utf8' })).toContain('58403\nhtml\n');
+    const { program, args } = plain.part.sandboxes.wrap('plain', {
+      program: 'sh',
+      args: ['-c', 'grep ^Seccomp: /proc/self/status; id -u; ls'],
+    });
+    expect(execFileSync(program, args, { encoding: 'utf8' })).toContain('Seccomp:\t2\n58403\nhtml\n');
   });
 });

@@ -3,6 +3,7 @@ import type { ObservedPhp, ServedSite } from '#libs/contracts';
 import {
   type CommandLine,
   ENTER_SANDBOX_SCRIPT,
+  FILTER_ROW,
   inSandbox,
   renderSandboxDescription,
   type SandboxPort,
@@ -99,7 +100,7 @@ export class Sandboxes {
   /** Passes changes of the node's files, such as `resolv.conf`, on to the sandboxes. */
   async refresh(): Promise<void> {
     if (this.obstacle !== undefined)
-      await this.write('common', this.isAvailable ? await this.node.refreshNodeView() : '');
+      await this.write('common', this.isAvailable ? await this.node.refreshNodeView() : FILTER_ROW);
   }
 
   async clear(): Promise<void> {

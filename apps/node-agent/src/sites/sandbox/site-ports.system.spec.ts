@@ -11,6 +11,7 @@ import { SITE_UIDS } from '#libs/domain';
 import { type CommandRunner, SpawnRunner } from '#libs/host';
 import { systemClock } from '../../shared/clock.js';
 import { StateDirectory } from '../../shared/state-directory.js';
+import { KEPT_PORTS_FILE } from './kept-ports.js';
 import { SitePortsPart } from './site-ports.part.js';
 
 const [NODE, OTHERS] = [`site-ports-${process.pid}a`, `site-ports-${process.pid}b`];
@@ -95,6 +96,71 @@ describe(SitePortsPart.name, { timeout: 60_000 }, () => {
   it('opens them again when the node has no site', async () => {
     await startPart().reconcile(null);
     expect(await listReached(SITE, CLOSED)).toEqual(CLOSED);
+  });
+
+  describe('with closed local ports', () => {
+    const NEIGHBOUR = SITE + 1;
+    const onEachAddress = (port: number): string[] =>
+      ['127.0.0.1', '[::1]', '10.98.0.2', '[fd98::2]'].map((address) => `TCP:${address}:${port}`);
+    const [ADMIN, OWN, PAGES] = [
+      [...onEachAddress(5432), 'UDP:127.0.0.1:11211'],
+      onEachAddress(6379),
+      onEachAddress(80),
+    ];
+    const ALL = [...ADMIN, ...OWN, ...PAGES, `TCP:${STRANGER}:7443`];
+    const close = async (...ports: number[]) => {
+      const open = [
+        { protocol: 'tcp' as const, ports: ports.map((port) => ({ from: port, to: port })), destinations: [] },
+      ];
+      const sections = { ...SECTIONS, clusterPorts: { addresses: [MEMBER], ports: [], open } };
+      expect((await startPart().reconcile({ sections })).failures).toEqual([]);
+    };
+
+    beforeAll(async () => {
+      for (const port of [80, 5432]) servers.push(socat(NODE, 0, `TCP6-LISTEN:${port},backlog=64,fork PIPE`));
+      servers.push(socat(NODE, 0, '-T 5 UDP6-RECVFROM:11211,fork PIPE'));
+      servers.push(socat(NODE, SITE, 'TCP6-LISTEN:6379,backlog=64,fork PIPE'));
+      await vi.waitUntil(async () => (await listReached(NEIGHBOUR, ALL)).length === ALL.length, 50_000);
+    }, 60_000);
+    afterAll(() => startPart().reconcile(null));
+
+    it("keeps a site from the admin's servers and from other sites, but not from its own", async () => {
+      await close(80);
+      expect(await listReached(SITE, ALL)).toEqual([...OWN, ...PAGES, `TCP:${STRANGER}:7443`]);
+      expect(await listReached(NEIGHBOUR, ALL)).toEqual([...PAGES, `TCP:${STRANGER}:7443`]);
+      expect(await listReached(0, ALL)).toEqual(ALL);
+    });
+
+    it("does not refuse another user's connection from the port that a site has just tried", async () => {
+      const target = 'TCP:127.0.0.1:5432,sourceport=20001,reuseaddr';
+      expect([await listReached(SITE, [target]), await listReached(0, [target])]).toEqual([[], [target]]);
+    });
+
+    it('does not take the traffic in its sets for a change by another program', async () => {
+      let nowMs = 0;
+      const clock = { ...systemClock, monotonicMs: () => (nowMs += 60_000) };
+      const part = new SitePortsPart({ commands: inNode, directory, clock, log: { warn } });
+      const sections = { ...SECTIONS, clusterPorts: { addresses: [], ports: [], open: [] } };
+      await part.reconcile({ sections });
+      await listReached(SITE, onEachAddress(5432));
+      expect((await part.reconcile({ sections })).steps).toEqual([]);
+    });
+
+    it('opens the port that the admin names', async () => {
+      await close(80, 5432);
+      expect(await listReached(NEIGHBOUR, [...ADMIN, ...OWN])).toEqual(onEachAddress(5432));
+    });
+
+    it("keeps the admin's servers open through an upgrade, until the admin closes them", async () => {
+      await rm(directory.path, { recursive: true });
+      await directory.prepare();
+      await startPart().reconcile({ sections: SECTIONS });
+      await close(80);
+      expect(await listReached(NEIGHBOUR, [...ADMIN, ...OWN])).toEqual(ADMIN);
+      await directory.remove(KEPT_PORTS_FILE);
+      await close(80);
+      expect(await listReached(NEIGHBOUR, ADMIN)).toEqual([]);
+    });
   });
 
   it('kills a process of a site that listens on a port of the cluster, and no other', async () => {

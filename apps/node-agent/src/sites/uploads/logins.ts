@@ -3,7 +3,7 @@ import type { UploadLogin } from '#libs/uploads';
 
 /** Lists who may log in. A site that is suspended, or paused for a move, must not be written to. */
 export function listLogins(sites: readonly ServedSite[], protocol: UploadProtocol, stores: string): UploadLogin[] {
-  return sites.flatMap(({ user, uid, store, state, allowsShell = false, uploadAccounts = [] }) =>
+  return sites.flatMap(({ user, uid, store, state, hasMailboxes, allowsShell = false, uploadAccounts = [] }) =>
     uploadAccounts
       .filter(({ ftps }) => state === 'active' && { sftp: true, ftps, ssh: allowsShell }[protocol])
       .map(({ name, passwordHash, publicKeys }) => ({
@@ -13,6 +13,8 @@ export function listLogins(sites: readonly ServedSite[], protocol: UploadProtoco
         store: `${stores}/${store}`,
         passwordHash,
         publicKeys: protocol === 'ftps' ? [] : publicKeys,
+        // A shell has the site's sandbox instead.
+        ...(hasMailboxes === true && protocol !== 'ssh' && { hasMailboxes }),
       })),
   );
 }
@@ -26,6 +28,7 @@ export function findRevoked(before: readonly UploadLogin[], after: readonly Uplo
   const isKept = (was: UploadLogin, is: UploadLogin | undefined): boolean =>
     is?.uid === was.uid &&
     is.store === was.store &&
+    is.hasMailboxes === was.hasMailboxes &&
     (was.passwordHash === null || was.passwordHash === is.passwordHash) &&
     was.publicKeys.every((key) => is.publicKeys.includes(key));
   return new Set(before.filter((was) => !isKept(was, remaining.get(was.login))).map(({ login }) => login));

@@ -7,9 +7,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { ulid } from 'ulid';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { MachineState, ServedSite, ServedUploadAccount, TransferProtocol, UploadsSection } from '#libs/contracts';
-import { BackgroundProcesses, LinuxSites, listProftpdSessions, SpawnRunner } from '#libs/host';
+import { BackgroundProcesses, createLinuxHost, LinuxSites, listProftpdSessions, SpawnRunner } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
 import { createHostKeys, hashPassword, keyBlobOf, readPublicKeys } from '#libs/uploads';
 import { createSkippingClock } from '../../testing/skipping-clock.js';
@@ -338,6 +338,92 @@ describe.runIf(process.getuid?.() === 0)('upload accounts, with ProFTPD and real
       expect(existsSync(path('fetched'))).toBe(false);
     },
   );
+
+  it('use a directory called mail like any other, until the site has mailboxes', async () => {
+    await serve([ada]);
+    await connect().finish('mkdir mail', 'rename mail post', 'mkdir mail', 'put "local file" mail/own');
+    expect(existsSync(shop('post'))).toBe(true);
+    expect(readFileSync(shop('mail/own'), 'utf8')).toBe('uploaded');
+    const works = await openSession();
+    await serve([ada], { hasMailboxes: true });
+    expect([await works(), await canLogIn()]).toEqual([false, true]);
+    await rm(shop('mail'), { recursive: true });
+  });
+
+  it.each([
+    ['mail', 'an external'],
+    ['html/../mail', 'an external'],
+    ['html/twice', 'a hosted'],
+    // ProFTPD takes the same link twice in a row for a loop, and then checks the path as it was sent.
+    ['html/self/self/up/mail', 'a hosted'],
+  ])('neither read nor change the mailboxes at %s on %s store', async (mail, store) => {
+    await serve([ada, { ...bob, ftps: true }], { hasMailboxes: true });
+    const links = { linked: '../mail', twice: 'linked', up: '..', self: '.', message: 'twice/box/letter-1' };
+    onTestFinished(async () => {
+      const own = ['mail', 'taken', 'mailing', 'html/mail', ...Object.keys(links).map((name) => `html/${name}`)];
+      await run('rm', ['-rf', path('fetched'), ...own.map((name) => shop(name))]);
+    });
+    await mkdir(shop('mail/box/empty'), { recursive: true });
+    await writeFile(shop('mail/box/letter-1'), 'private words');
+    await run('chown', ['-R', `${UIDS.shop}:${UIDS.shop}`, shop('mail')]);
+    const folders = [{ name: 'shop', uid: UIDS.shop }];
+    if (store === 'a hosted')
+      await createLinuxHost().storeServer.apply({ kind: 'close-mail', target: shop('..'), folders, reason: '' });
+    for (const [name, target] of Object.entries(links)) await symlink(target, shop('html', name));
+    const describeMail = async (): Promise<string> =>
+      (await run('find', [shop('mail'), '-printf', '%p %m %n %s %C@\n'])).stdout;
+    const before = await describeMail();
+    const letter = `${mail}/box/letter-1`;
+
+    const listing = await connect().finish(`ls ${mail}/box`);
+    await connect().finish(
+      ...[letter, 'html/message', `-R ${mail}`].map((source) => `get ${source} fetched`),
+      ...['cp', 'ln', 'rename'].map((command) => `${command} ${letter} taken`),
+      `rename ${mail}/box taken`,
+      `rename -l ${mail}/box taken`,
+      ...['', '/', '/.', '/box/..'].flatMap((end) => ['', '-l'].map((how) => `rename ${how} ${mail}${end} taken`)),
+      `chmod 755 ${mail}/box`,
+      'chmod 711 mail',
+      `rm ${letter}`,
+      `rmdir ${mail}/box/empty`,
+      ...[letter, `${mail}/box/new`, 'html/message'].map((target) => `put "local file" ${target}`),
+      `mkdir ${mail}/box/made`,
+      `rename html/config.php ${mail}/box/moved`,
+      'mkdir html/mail',
+      'put "local file" html/mail/new',
+      'rename html/mail/new html/mail/page',
+      'put "local file" mailing',
+    );
+    const scp = ['-O', '-r', '-F', 'none', '-P', String(ports.sftp), '-i', path('ed25519'), '-oHostKeyAlias=cluster'];
+    const remote = `shop.ada@${VIRTUAL_IP}:`;
+    for (const ends of [
+      [remote + letter, path('fetched')],
+      [`${remote}${mail}/box`, path('fetched')],
+      [path('local file'), remote + letter],
+      [`${remote}mailing`, path('by-scp')],
+    ])
+      await run('scp', [...scp, `-oUserKnownHostsFile=${path('known_hosts')}`, ...ends]).catch(() => undefined);
+    const tls = ['--ssl-reqd', '--insecure', '--path-as-is', '--ftp-method', 'nocwd'];
+    const changes = [
+      `DELE ${letter}`,
+      `SITE CHMOD 755 ${mail}/box`,
+      ...[`${mail}/box`, mail].flatMap((from) => [`RNFR ${from}`, 'RNTO taken']),
+    ];
+    const byFtps = [
+      await curl('shop.bob', letter, ...tls),
+      await curl('shop.bob', `${mail}/box/`, ...tls),
+      await curl('shop.bob', letter, ...tls, '-T', path('local file')),
+      await curl('shop.bob', 'mailing', ...tls, ...changes.flatMap((command) => ['-Q', `*${command}`])),
+    ];
+
+    const fetched = await run('grep', ['-rs', 'private', path('fetched'), shop('taken')]).catch(
+      (error: unknown) => error as { stdout: string },
+    );
+    expect.soft([listing, ...byFtps, fetched.stdout].join('\n')).not.toMatch(/private words|letter-1/);
+    expect.soft(await describeMail()).toBe(before);
+    const others = [shop('html/mail/page'), path('by-scp')].map((file) => readFileSync(file, 'utf8'));
+    expect([...others, byFtps.at(-1)]).toEqual(['uploaded', 'uploaded', 'uploaded']);
+  });
 
   it('lose their open sessions when they are deleted, also after a restart of the agent, and others keep theirs', async () => {
     await serve([ada, bob]);
