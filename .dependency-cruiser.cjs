@@ -7,6 +7,7 @@ const lowestLayers = ['platform', 'records', 'changes/model', 'fleet', 'changes'
  */
 const layers = [
   ...lowestLayers,
+  'access/authentication',
   'load-balancing',
   'storage/stores',
   'sites',

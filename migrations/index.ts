@@ -108,6 +108,14 @@ import { AccountImports1799950000000 } from './1799950000000-account-imports.js'
 import { PasswordResets1799970000000 } from './1799970000000-password-resets.js';
 import { SiteActivity1799980000000 } from './1799980000000-site-activity.js';
 import { OptOutPlans1799990000000 } from './1799990000000-opt-out-plans.js';
+import { EndingAccess1800020000000 } from './1800020000000-ending-access.js';
+import { EndedProcesses1800050000000 } from './1800050000000-ended-processes.js';
+import { SiteRestores1800050100000 } from './1800050100000-site-restores.js';
+import { SiteDirectSmtp1800060000000 } from './1800060000000-site-direct-smtp.js';
+import { UnprovenDomains1800070000000 } from './1800070000000-unproven-domains.js';
+import { MailboxGenerations1800070001000 } from './1800070001000-mailbox-generations.js';
+import { BackupCredentials1800090000000 } from './1800090000000-backup-credentials.js';
+import { WebmailErasures1800090001000 } from './1800090001000-webmail-erasures.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -221,4 +229,12 @@ export const MIGRATIONS = [
   PasswordResets1799970000000,
   SiteActivity1799980000000,
   OptOutPlans1799990000000,
+  EndingAccess1800020000000,
+  EndedProcesses1800050000000,
+  SiteRestores1800050100000,
+  SiteDirectSmtp1800060000000,
+  UnprovenDomains1800070000000,
+  MailboxGenerations1800070001000,
+  BackupCredentials1800090000000,
+  WebmailErasures1800090001000,
 ];

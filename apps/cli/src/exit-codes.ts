@@ -18,7 +18,7 @@ export const EXIT = {
   operationFailed: 6,
   /** The manager cannot be reached. */
   unreachable: 7,
-  /** `--wait` timed out before the operation finished. */
+  /** `--wait` timed out before the change was in force. */
   stillRunning: 8,
   /** `apply --dry-run --exit-code` or `sites compare` found differences. */
   differs: 9,
@@ -34,7 +34,7 @@ export const EXIT_MEANINGS: readonly (readonly [number, string])[] = [
   [EXIT.conflict, 'Conflict with an existing object or a concurrent change.'],
   [EXIT.operationFailed, 'The operation was accepted and then failed.'],
   [EXIT.unreachable, 'The manager cannot be reached.'],
-  [EXIT.stillRunning, '--wait timed out before the operation finished.'],
+  [EXIT.stillRunning, '--wait timed out before the change was in force.'],
   [EXIT.differs, 'apply --dry-run --exit-code or sites compare found differences.'],
 ];
 

@@ -44,7 +44,7 @@ describe.each(RENAMED)('%s, formerly with %s', (line, former, current) => {
     const above = line.slice(0, line.indexOf(' @')).split(' ');
     for (const help of [await printHelp(above), await printHelp(argsWith(current))]) {
       expect(help).toContain(current);
-      expect(help).not.toMatch(new RegExp(`(\\||^  )${former}\\b`, 'm'));
+      expect(help).not.toMatch(new RegExp(`(\\||^  )${former}(?![\\w-])`, 'm'));
     }
   });
 });

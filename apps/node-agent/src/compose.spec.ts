@@ -126,6 +126,7 @@ it('reconciles forwarding before addresses, data before roles, and writers befor
     'IPVS table',
     'packet marks',
     'packet filter of the sites',
+    'redirect of port 25',
     'network',
     'hairpin rules',
     'health checks',

@@ -235,6 +235,7 @@ export async function composeAgent(agentContext: AgentContext): Promise<Agent> {
     confirmTerms: (holderId, terms) => redundancy.confirmTerms(holderId, terms),
     watchdogStatus: () => watchdog.status(),
     siteLogs,
+    listRemovedNodeIds: () => documents.current()?.sections?.removedNodes ?? [],
     listPurges: pageCache.listPurges,
     siteRuns,
     requestCertificate: () => renewal.request(),

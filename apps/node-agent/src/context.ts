@@ -91,7 +91,7 @@ export async function createContext(agent: AgentContext, wakers: Wakers): Promis
     log.error('cannot read or write the event file', { error: String(error) }),
   );
   const outbox = new ReportOutbox({ journal, events, clock, log });
-  const tools = createProbeTools(host.commands);
+  const tools = createProbeTools(host.commands, config.allowedChecksFile);
   return {
     ...agent,
     ...wakers,

@@ -80,6 +80,7 @@ export class LabAgent {
       ...(this.machine.isOnHost ? {} : { DIRECTORATE_AGENT_SOCKET: `/run/directorate-${name}.sock` }),
       DIRECTORATE_AGENT_ROLES: roles.join(','),
       DIRECTORATE_AGENT_ADDRESSES: addresses.join(','),
+      DIRECTORATE_AGENT_ALLOWED_CHECKS: join(this.dir, 'allowed-checks'),
       DIRECTORATE_AGENT_SERVICES_DIR: join(this.dir, 'services'),
       ...settings,
     };

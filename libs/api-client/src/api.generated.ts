@@ -297,7 +297,7 @@ export interface paths {
         get: operations["tokens.get"];
         put?: never;
         post?: never;
-        /** Revokes a token. */
+        /** Revokes a token, and the tokens that it has created. */
         delete: operations["tokens.remove"];
         options?: never;
         head?: never;
@@ -1238,6 +1238,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/sites/{id}/prove-domain": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Marks a domain of a site as proven. Unless the caller is an operator, public DNS must show the TXT record. */
+        post: operations["domainOwnership.prove"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sites/release-domain": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Takes a domain and all names in it from the sites that have them, so that another customer can get it. */
+        post: operations["domainOwnership.release"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/sites/{id}/htaccess/examine": {
         parameters: {
             query?: never;
@@ -1318,7 +1352,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Restarts a site's PHP on all app servers, discards its compiled scripts, and purges its page cache. */
+        /** Restarts a site's PHP on all app servers, ends its other processes, discards its compiled scripts, and purges its page cache. */
         post: operations["siteCaches.restartPhp"];
         delete?: never;
         options?: never;
@@ -2819,6 +2853,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/database-sessions/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Checks that the user who has opened a database still has access. Adminer calls this once a minute. */
+        post: operations["webTools.checkSession"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/account-imports": {
         parameters: {
             query?: never;
@@ -3032,7 +3083,7 @@ export interface paths {
         /** Lists the mailboxes. */
         get: operations["mailboxes.list"];
         put?: never;
-        /** Adds a mailbox. Its name is its address. */
+        /** Adds a mailbox. Its name is its address. It starts empty, also if the address has had a mailbox before. */
         post: operations["mailboxes.create"];
         delete?: never;
         options?: never;
@@ -3224,7 +3275,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Erases the messages that a deleted mailbox has left. Only a backup can bring them back. */
+        /** Erases the messages and webmail contacts that a deleted mailbox has left. Only a backup can bring the messages back. */
         post: operations["storedMail.erase"];
         delete?: never;
         options?: never;
@@ -3492,10 +3543,27 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Replaces the site's pages, databases and DNS records with those of a backup, and brings back deleted mail. The log
-         *     of the operation says where the previous pages and databases are kept.
+         * Replaces the site's files, databases and settings with those of a backup, all together or not at all. On request,
+         *     it also brings back deleted mail and DNS records. The site is stopped meanwhile, and what is replaced is backed up.
          */
         post: operations["siteBackups.restore"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/sites/{id}/backups/undo": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Gives the site back what its last restore replaced. This is itself a restore, which can be undone in turn. */
+        post: operations["siteBackups.undo"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6202,6 +6270,7 @@ export interface components {
             displayName: string;
             email: string;
             enabled: boolean;
+            mayRotateTokens: boolean;
         };
         /**
          * @description Where the name, role and password are managed: in Directorate (`own`), in the LDAP directory, or at the OpenID
@@ -6222,6 +6291,12 @@ export interface components {
              * @description When the lockout after too many failed logins ends; null if the user is not locked.
              */
             lockedUntil: string | null;
+            /**
+             * Format: date-time
+             * @description The sessions and tokens of an LDAP or OpenID Connect user work until this time. It moves with each login, and each
+             *     time that the source confirms the user. Null for local users.
+             */
+            confirmedUntil: string | null;
             mustChangePassword: boolean;
             /** @description Whether login requires a code in addition to the password. */
             hasSecondFactor: boolean;
@@ -6439,6 +6514,8 @@ export interface components {
              * @example null
              */
             account?: string | null;
+            /** @description Lets the user's tokens create tokens that outlive them, so that a program can replace its own token. */
+            mayRotateTokens?: boolean;
         };
         CreateUser: {
             /** @example ada */
@@ -6468,10 +6545,12 @@ export interface components {
             displayName?: string;
             /** @description Setting this to true also ends a lockout. */
             enabled?: boolean;
+            /** @description Lets the user's tokens create tokens that outlive them, so that a program can replace its own token. */
+            mayRotateTokens?: boolean;
         };
         PatchUser: {
             /**
-             * @description A new password set by an admin; the user is asked to change it.
+             * @description A new password set by an admin. It ends the user's sessions and tokens, and the user is asked to change it.
              * @example correct horse battery staple
              */
             password?: string;
@@ -6541,6 +6620,8 @@ export interface components {
             state: "active" | "expired";
             /** @description Id of the owner. */
             userId: string;
+            /** @description The token that has created this one, or has issued its sign-in link. Revoking that token also revokes this one. */
+            parentId: string | null;
             /**
              * Format: date-time
              * @description When the token was last used, accurate to 30 seconds.
@@ -6621,7 +6702,9 @@ export interface components {
             allScopes?: boolean;
             /**
              * Format: date-time
-             * @description When the token expires, in the form `YYYY-MM-DDThh:mm:ssZ`: at most one year from now.
+             * @description When the token expires, in the form `YYYY-MM-DDThh:mm:ssZ`: at most one year from now. If another token creates this
+             *     one, or has issued the caller's sign-in link, a later time than that token's is shortened to it. That does not apply
+             *     if that token's user has `mayRotateTokens`, or if that token comes from `directorate-manager token`.
              */
             expiresAt: string;
             /**
@@ -6901,6 +6984,11 @@ export interface components {
             message: string;
             hint: string | null;
         };
+        LaggingNodeView: {
+            /** @description Null while the node has not answered. Otherwise why it could not apply the change. */
+            failure: string | null;
+            name: string;
+        };
         ActorView: {
             /** @example admin */
             userName: string;
@@ -6939,6 +7027,11 @@ export interface components {
              * @example node-4 has not reported since 14:02; it will get this change when it reconnects.
              */
             warning: string | null;
+            /**
+             * @description The nodes that lack the change although the operation succeeded, and that clients may still reach. Only
+             *     `GET /operations/{id}` has this field, and only with a warning. It changes without a new revision.
+             */
+            laggingNodes?: components["schemas"]["LaggingNodeView"][];
             actor: components["schemas"]["ActorView"];
             /** Format: date-time */
             finishedAt: string | null;
@@ -9102,6 +9195,7 @@ export interface components {
             usesPageCache: boolean;
             cachesLinks: boolean;
             allowsShell: boolean;
+            allowsDirectSmtp: boolean;
         };
         /** @enum {string} */
         SiteServingState: "serving" | "suspended" | "paused" | "failed" | "waiting" | "unknown";
@@ -9339,6 +9433,10 @@ export interface components {
             /** @description What visitors get. Unlike `state`, this includes the site's address, store and database. */
             availability: components["schemas"]["SiteAvailabilityView"];
             reason: string;
+            /** @description The domains that neither a TXT record nor an operator has confirmed. They are served like the others. */
+            unprovenDomains: string[];
+            /** @description The value of the TXT record at `_directorate.DOMAIN` that proves a domain. */
+            domainProof: string;
             php: components["schemas"]["SitePhpStatusView"];
             pageCache: components["schemas"]["PageCacheStatusView"];
             automaticHttps: components["schemas"]["HttpsStatusView"];
@@ -9476,6 +9574,12 @@ export interface components {
              */
             allowsShell?: boolean;
             /**
+             * @description If true, the site's connections to port 25 are not redirected to the cluster's mail, so its mail limit and the rules
+             *     for senders do not apply to them. Changing it needs a role with sites:write.
+             * @default false
+             */
+            allowsDirectSmtp?: boolean;
+            /**
              * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
              * @default null
              */
@@ -9612,6 +9716,12 @@ export interface components {
              */
             allowsShell?: boolean;
             /**
+             * @description If true, the site's connections to port 25 are not redirected to the cluster's mail, so its mail limit and the rules
+             *     for senders do not apply to them. Changing it needs a role with sites:write.
+             * @default false
+             */
+            allowsDirectSmtp?: boolean;
+            /**
              * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
              * @default null
              */
@@ -9655,6 +9765,13 @@ export interface components {
              * @example shop
              */
             confirm: string;
+        };
+        NamedDomain: {
+            /**
+             * @description A domain, in any common form.
+             * @example shop.example
+             */
+            domain: string;
         };
         /**
          * @description `exposed`: the line denies something, and has no effect. `closed`: nobody gets the files that the line concerns,
@@ -11747,6 +11864,13 @@ export interface components {
             /** @description The value of Adminer's cookie. Only the app servers can decrypt it. */
             session: string;
         };
+        CheckDatabaseSession: {
+            /**
+             * @description The part of Adminer's cookie that says who has opened the database.
+             * @example the-holder-of-the-session
+             */
+            holder: string;
+        };
         FormerServerView: {
             port: number;
             /** @description The fingerprint of the server's SSH key, once it has been read. */
@@ -12403,6 +12527,8 @@ export interface components {
             address: string;
         };
         MailboxUsageView: {
+            /** @description Each new mailbox at an address is the next generation. */
+            generation: number;
             usedBytes: number;
             messageCount: number;
             /** @description 0 means no limit. Null if the mailbox was deleted, and only its messages are left. */
@@ -12415,6 +12541,8 @@ export interface components {
         EraseMailbox: {
             /** @example former@shop.example */
             address: string;
+            /** @description Without it, all generations are erased, and the address must have no mailbox. */
+            generation?: number;
         };
         OwnMailboxView: {
             address: string;
@@ -12581,7 +12709,7 @@ export interface components {
              */
             name: string;
             /**
-             * @description Those of the site's current databases that the backup has. Databases without tables are not backed up.
+             * @description Those of the site's current databases that the backup has. A database that was empty counts.
              * @example [
              *       "shop_wp"
              *     ]
@@ -12642,6 +12770,8 @@ export interface components {
         BackupRunsView: {
             /** @description Newest first. */
             runs: components["schemas"]["BackupRunView"][];
+            /** @description Whether the site's last restore can be undone. */
+            canUndo: boolean;
         };
         SitePartsChoice: {
             /** @description Whether to include the site's files. The default is true. */
@@ -12687,6 +12817,11 @@ export interface components {
             mailboxes?: string[];
             /** @description Whether to bring back deleted messages, mailboxes and forwarders. The default is false. */
             mail?: boolean;
+            /**
+             * @description Whether a restore of all files also brings back the settings, cron jobs, redirects and protected directories that
+             *     the site had at the backup. The default is true.
+             */
+            settings?: boolean;
             /** @description Whether the site's DNS zones get the records that they had at the backup. The default is false. */
             zones?: boolean;
             /** @description Whether to replace a database even if its present contents cannot be dumped first. They are then lost. */
@@ -12892,6 +13027,8 @@ export interface components {
              * @example acme.example
              */
             domain: string;
+            /** @description Takes the domain and all names in it from the sites that have them. This needs the scope `sites:write`. */
+            takesOverDomain?: boolean;
             /** @example ada@acme.example */
             email?: string;
             /**
@@ -15812,7 +15949,7 @@ export interface components {
             discardDamaged?: boolean;
         };
         /** @enum {string} */
-        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "network.change" | "network.confirm" | "network.undo" | "firewall.examine" | "firewall.admit" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "database.site-dump" | "database.guard-import" | "cpanel.examine" | "cpanel.import" | "account.unpack" | "account.fetch" | "account.read-site" | "account.fetch-part" | "account.copy-files" | "account.publish" | "account.discard" | "mail.list-queue" | "mail.change-queue" | "mail.trace" | "mail.test" | "mail.examine-cpanel" | "mail.import-cpanel" | "mail.fetch-imap" | "mail.list-blocks" | "mail.lift-block" | "mail.measure-mailboxes" | "mail.erase-mailbox" | "backup.test" | "backup.run" | "backup.list" | "backup.browse" | "backup.create" | "backup.restore" | "backup.verify" | "backup.status" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
+        CommandType: "machine-state.apply" | "service.control" | "diagnosis.collect" | "manager.moved" | "ipvs.zero" | "ipvs.connections" | "health.probe" | "health.trial" | "addresses.ask" | "director.hand-over" | "network.change" | "network.confirm" | "network.undo" | "firewall.examine" | "firewall.admit" | "manager-pair.examine" | "fence.test" | "identity-data.sync" | "identity-data.accept" | "arbiter.vote-alone" | "filer.examine" | "import.examine" | "htaccess.examine" | "site.import" | "wordpress.install" | "database.dump" | "database.import" | "database.site-dump" | "database.guard-import" | "cpanel.examine" | "cpanel.import" | "account.unpack" | "account.fetch" | "account.read-site" | "account.fetch-part" | "account.copy-files" | "account.publish" | "account.discard" | "mail.list-queue" | "mail.change-queue" | "mail.trace" | "mail.test" | "mail.examine-cpanel" | "mail.import-cpanel" | "mail.fetch-imap" | "mail.list-blocks" | "mail.lift-block" | "mail.measure-mailboxes" | "mail.erase-mailbox" | "backup.test" | "backup.change-credentials" | "backup.run" | "backup.list" | "backup.browse" | "backup.create" | "backup.restore" | "backup.restore-step" | "backup.verify" | "backup.status" | "certificate.install" | "node.reboot" | "node.upgrade" | "packages.install" | "node.leave";
         CommandSpecView: {
             type: components["schemas"]["CommandType"];
             /** @description The command's payload. It is null when commands are listed; fetch a single command to see it. */
@@ -15882,7 +16019,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-damage" | "backup-overdue" | "backup-unverified" | "backup-warning" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "node-state" | "bond-degraded" | "overlay-link" | "router-check" | "address-immovable" | "address-provider" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "proxy-list" | "name-server" | "dns-secondary" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "site-php-version" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AlarmCode: "backup-damage" | "backup-overdue" | "backup-unverified" | "backup-warning" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "backup-credentials" | "backup-passphrase" | "node-state" | "bond-degraded" | "overlay-link" | "router-check" | "address-immovable" | "address-provider" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "proxy-list" | "name-server" | "dns-secondary" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "site-php-version" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];
@@ -17236,6 +17373,8 @@ export interface components {
         Firewall: {
             /** @description Whether the nodes drop incoming traffic that no rule accepts. */
             enabled: boolean;
+            /** @description Whether each node keeps the ports open on which programs listen when it joins, or when you set this. */
+            keepListeners: boolean;
             /** @description The addresses and networks that may reach the panel and the API, besides the members. Empty means anyone. */
             panelSources: string[];
             /** @description Further addresses and networks that count as members, such as a NAT router between nodes. */
@@ -17249,7 +17388,7 @@ export interface components {
             action: "allow" | "block";
             /** @description Such as tcp/9100 or udp/60000-61000, a protocol such as gre or esp, or the word all. */
             ports: string[];
-            /** @description Addresses, networks, or the word members. Empty means anyone. */
+            /** @description Addresses, networks, the word members, or the word sites for the sites on the node itself. Empty means any other host. */
             sources: string[];
             /** @description The rule applies to the nodes with one of these roles. Empty means all nodes. */
             roles: string[];
@@ -17270,7 +17409,7 @@ export interface components {
              */
             ports?: string[];
             /**
-             * @description Addresses, networks, or the word members. Empty means anyone. The default is [].
+             * @description Addresses, networks, the word members, or the word sites for the sites on the node itself. Empty means any other host. The default is [].
              * @example [
              *       "198.51.100.7"
              *     ]
@@ -17292,6 +17431,8 @@ export interface components {
         FirewallSpec: {
             /** @description Whether the nodes drop incoming traffic that no rule accepts. The default is true. */
             enabled?: boolean;
+            /** @description Whether each node keeps the ports open on which programs listen when it joins, or when you set this. The default is false. */
+            keepListeners?: boolean;
             /**
              * @description The addresses and networks that may reach the panel and the API, besides the members. Empty means anyone. The default is [].
              * @example [
@@ -18729,6 +18870,10 @@ export interface components {
              * @enum {string}
              */
             layout: "dots" | "slashes" | "cpanel";
+            /** @description A suspended mailbox receives mail, but nobody can log in to it. */
+            isSuspended: boolean;
+            /** @description Each new mailbox at an address is the next generation, and starts empty. Enter an earlier number to get the messages and webmail contacts of that mailbox back. */
+            generation: number | null;
         };
         MailboxSpec: {
             /** @description The password, or its MD5, SHA-256, SHA-512 or bcrypt hash from the password file of another server. Required for a new object, and never shown. Omit it to keep the current value. */
@@ -18752,6 +18897,10 @@ export interface components {
              * @enum {string}
              */
             layout?: "dots" | "slashes" | "cpanel";
+            /** @description A suspended mailbox receives mail, but nobody can log in to it. The default is false. */
+            isSuspended?: boolean;
+            /** @description Each new mailbox at an address is the next generation, and starts empty. Enter an earlier number to get the messages and webmail contacts of that mailbox back. If null or omitted: automatic. */
+            generation?: number | null;
         };
         MailDomain: {
             /** @description Turn this off if another provider receives the domain's mail. Mail from the domain is signed in both cases. */
@@ -18837,6 +18986,8 @@ export interface components {
             store: string;
             /** @description Gets the mail for postmaster and abuse, at the host name and in all domains whose sites do not use these names. */
             contact: string;
+            /** @description They catch more spam, and get hashes of messages and links. They are free only for non-commercial use with fewer than 5,000 queries a day. */
+            usesRspamdServices: boolean;
         };
         MailServiceSpec: {
             /**
@@ -18861,6 +19012,8 @@ export interface components {
              * @example admin@hosting.example
              */
             contact?: string;
+            /** @description They catch more spam, and get hashes of messages and links. They are free only for non-commercial use with fewer than 5,000 queries a day. The default is false. */
+            usesRspamdServices?: boolean;
         };
         NetworkChange: {
             addAddresses?: {
@@ -26461,6 +26614,187 @@ export interface operations {
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "domainOwnership.prove": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NamedDomain"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["SiteView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["SiteView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInput"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "domainOwnership.release": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NamedDomain"];
+            };
+        };
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["SiteView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["SiteView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInput"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["Conflict"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];
@@ -35341,6 +35675,40 @@ export interface operations {
             503: components["responses"]["Unavailable"];
         };
     };
+    "webTools.checkSession": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckDatabaseSession"];
+            };
+        };
+        responses: {
+            /** @description The session may continue. */
+            204: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
     "accountImports.list": {
         parameters: {
             query?: {
@@ -39315,6 +39683,99 @@ export interface operations {
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
             409: components["responses"]["ConflictOrIdempotencyInProgressOrNodeBusy"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "siteBackups.undo": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["SiteView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["SiteView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["IdempotencyMismatch"];
@@ -50093,8 +50554,8 @@ export interface operations {
                 drainSeconds?: number;
                 /**
                  * @description The node's name, as a confirmation. It is required if the removal takes away the last real server of a service, the
-                 *     last director of the cluster, or a candidate or voter of a writer role. It is also required to start a maintenance
-                 *     while the cluster cannot spare the node.
+                 *     last director of the cluster, a candidate or voter of a writer role, or an app server on which outgoing mail waits.
+                 *     It is also required to start a maintenance while the cluster cannot spare the node.
                  */
                 confirm?: string;
             };
@@ -50193,8 +50654,8 @@ export interface operations {
                 dryRun?: boolean;
                 /**
                  * @description The node's name, as a confirmation. It is required if the removal takes away the last real server of a service, the
-                 *     last director of the cluster, or a candidate or voter of a writer role. It is also required to start a maintenance
-                 *     while the cluster cannot spare the node.
+                 *     last director of the cluster, a candidate or voter of a writer role, or an app server on which outgoing mail waits.
+                 *     It is also required to start a maintenance while the cluster cannot spare the node.
                  */
                 confirm?: string;
             };

@@ -37,6 +37,8 @@ export interface AgentConfig {
   readonly hostedData: readonly string[];
   /** Directory with the programs that move addresses at a provider, written by the node's admin. */
   readonly providersDir: string;
+  /** File in which the node's admin lists the programs and files that health checks may use. */
+  readonly allowedChecksFile: string;
   /** Directory in which admins put files to import into sites. */
   readonly importsDir: string;
   /** Directory of the database on a node of a manager pair. */
@@ -84,6 +86,7 @@ const agentEnvironment = z
     DIRECTORATE_AGENT_QUEUE_FILE: absolutePath.nullable().default(null),
     DIRECTORATE_AGENT_HOSTED_DATA: pathList.default([]),
     DIRECTORATE_AGENT_PROVIDERS_DIR: absolutePath.default('/etc/directorate/address-providers'),
+    DIRECTORATE_AGENT_ALLOWED_CHECKS: absolutePath.default('/etc/directorate/allowed-checks'),
     DIRECTORATE_AGENT_IMPORTS_DIR: absolutePath.default('/srv/imports'),
     DIRECTORATE_AGENT_PAIR_DIR: absolutePath
       // The path is restricted because it is used in PostgreSQL's settings and as part of a socket path.
@@ -116,6 +119,7 @@ const agentEnvironment = z
     queueFile: env.DIRECTORATE_AGENT_QUEUE_FILE,
     hostedData: env.DIRECTORATE_AGENT_HOSTED_DATA,
     providersDir: env.DIRECTORATE_AGENT_PROVIDERS_DIR,
+    allowedChecksFile: env.DIRECTORATE_AGENT_ALLOWED_CHECKS,
     importsDir: env.DIRECTORATE_AGENT_IMPORTS_DIR,
     pairDir: env.DIRECTORATE_AGENT_PAIR_DIR,
     databasesDir: env.DIRECTORATE_AGENT_DATABASES_DIR,

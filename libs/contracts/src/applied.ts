@@ -21,6 +21,7 @@ export const MACHINE_PARTS = [
   'challenges',
   'databases',
   'site-ports',
+  'site-smtp',
   'page-cache',
   'sites',
   'page-cache-plugins',

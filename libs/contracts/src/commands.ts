@@ -9,9 +9,10 @@ import {
   accountSiteQuestion,
 } from './account-import.js';
 import { backupStatusQuestion, verificationRequest } from './backup-verification.js';
-import { destinationTest } from './backup-destination.js';
+import { credentialChange, destinationTest } from './backup-destination.js';
 import { PACKAGE_SETS } from './package-sets.js';
 import { backupBrowsing, siteBackup, siteParts, siteRestore } from './backups.js';
+import { restoreStep } from './restore-steps.js';
 import { checkTrial } from './check-trial.js';
 import { cpanelImport, cpanelQuestion } from './cpanel.js';
 import { databaseDump, databaseImport, importGuard, siteDumpTransfer } from './databases.js';
@@ -176,6 +177,8 @@ export const commandPayloads = {
   'mail.erase-mailbox': mailboxErasure,
   /** Write to a backup destination, read the data back and delete it. Repeatable. Needs the section `backupDestination`. */
   'backup.test': destinationTest,
+  /** Add or remove credentials at a backup destination. Repeatable. Needs message version 5. */
+  'backup.change-credentials': credentialChange,
   /** Back up the node's stores and database services now. Repeatable. Needs the section `backupDestination`. */
   'backup.run': z.strictObject({ requestedAt: instant, subjects: z.array(z.object({ id, name: line(63) })).max(128) }),
   /** List the backups of a site's files and databases. Repeatable. */
@@ -186,6 +189,8 @@ export const commandPayloads = {
   'backup.create': siteBackup,
   /** Replace a site's pages and databases with those of a backup. Never repeated after an interruption. */
   'backup.restore': siteRestore,
+  /** One step of a restore. Repeatable. Needs message version 5. */
+  'backup.restore-step': restoreStep,
   /** Read repositories back, repair them, and restore sites into a scratch place. Never repeated after an interruption. */
   'backup.verify': verificationRequest,
   /** Report when each site's files or databases were last backed up and verified. Repeatable. */

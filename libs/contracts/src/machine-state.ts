@@ -108,6 +108,11 @@ export const machineState = z.object({
   version: z.literal(1),
   /** The message version that the manager reads; 1 if absent. Sent only to agents that know this field. */
   messages: z.int().min(2).optional(),
+  /**
+   * The agent release that the document was built for. An agent stores its document without the fields that it does not
+   * know, so every upgrade must bring a new revision, which this field causes. Needs message version 5.
+   */
+  agentVersion: line(40).optional(),
   clusterId: id,
   machineId: id,
   name: name,

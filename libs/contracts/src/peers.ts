@@ -7,14 +7,16 @@ import type { MachineRole } from '#libs/domain';
  * - 2, release 0.2: skips unknown fields, but rejects unknown enum values, command types and report kinds.
  * - 3, release 0.3.
  * - 4, release 0.4.
+ * - 5, release 0.5.
  *
  * Send something new only to a peer that reads at least the version which introduced it. The manager finds an agent's version with
  * `messagesVersionOf`; an agent finds the manager's version in the field `messages` of its document.
  */
-export const MESSAGES_VERSION = 4;
+export const MESSAGES_VERSION = 5;
 
 /** The first release that reads each version, newest first. */
 const FIRST_RELEASES = [
+  { major: 0, minor: 5, messages: 5 },
   { major: 0, minor: 4, messages: 4 },
   { major: 0, minor: 3, messages: 3 },
   { major: 0, minor: 2, messages: 2 },

@@ -193,6 +193,8 @@ export type MachineResources = z.infer<typeof machineResources>;
 
 const restartNeeded = z.object({ program: line(100), remedy: line(500) });
 
+export const STATE_EXCEPTIONS_MAX = 100;
+
 /** An agent's complete report on its node. Fields from later releases are ignored. */
 export const machineReport = z.object({
   kind: z.literal('machine'),
@@ -276,6 +278,16 @@ export const machineReport = z.object({
   sitesOmitted: z.int().min(0).optional(),
   /** The hash of the list of sites that `sites` and `sitesOmitted` describe. It says which sites were omitted. */
   sitesHash: listHash.optional(),
+  /**
+   * The revision up to which the node has stopped and resumed its sites, whatever else has failed, and the sites for
+   * which it could not. Absent if there are too many of those. Agents before 0.5 omit it.
+   */
+  siteStates: z
+    .object({
+      revision: z.int().min(0),
+      exceptions: z.array(z.object({ id, message: line(1000) })).max(STATE_EXCEPTIONS_MAX),
+    })
+    .optional(),
   php: observedPhp.optional(),
   /** Sent only while the document has the section `uploads`. */
   uploadServers: z.array(observedUploadServer).max(8).optional(),

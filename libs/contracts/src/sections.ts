@@ -30,6 +30,7 @@ import {
 } from './storage.js';
 import { servedProxy, TRUSTED_PROXIES_MAX } from './trusted-proxies.js';
 import { uploadsSection } from './uploads.js';
+import { id } from './values.js';
 import { recoveryOrder } from './recovery.js';
 import { overlaySection } from './overlay.js';
 import { webToolsSection } from './web-tools.js';
@@ -45,6 +46,8 @@ export const documentSections = z.object({
   overlay: overlaySection.optional(),
   /** Present while the firewall is on. An agent that knows this section also knows the commands `firewall.*`. */
   firewall: firewallSection.optional(),
+  /** The nodes that were removed, and whose certificates this node refuses. */
+  removedNodes: z.array(id).optional(),
   /** The stores that this node hosts for others. */
   stores: z.array(keptStore).max(64).optional(),
   /** The store that this node replicates with another node. */
@@ -123,6 +126,7 @@ export const SECTION_TITLES: Readonly<Record<string, string>> = {
   rehearsal: 'rehearsal of a recovery',
   overlay: 'overlay network',
   firewall: 'firewall',
+  removedNodes: 'revoked certificates of removed nodes',
   stores: 'hosted stores',
   storeReplica: 'replicated store',
   mounts: 'shared storage',

@@ -40,12 +40,16 @@ export const servedSite = z.object({
   state: z.enum(['active', 'suspended', 'paused']),
   /** Set while a suspended site is paused for a move. It still gets mail at other times. */
   isMoving: z.boolean().optional(),
+  /** Set while a paused site must not serve static files either, because they are being restored. Known since 0.5. */
+  isClosed: z.boolean().optional(),
   /** True if the site is held as for a move, but because its lost data is not restored yet. Known since 0.4. */
   awaitsRecovery: z.boolean().optional(),
   /** Only agents that know the section `uploads` read this field. */
   uploadAccounts: z.array(servedUploadAccount).max(UPLOAD_ACCOUNTS_PER_SITE).optional(),
   /** Whether the keys of the upload accounts also open a shell. Agents before release 0.4 ignore this field. */
   allowsShell: z.boolean().optional(),
+  /** Whether the site's connections to port 25 go where it directs them. Known to agents since 0.5. */
+  allowsDirectSmtp: z.boolean().optional(),
   /** Runs PHP files. */
   php: z.boolean(),
   /** The directory below `html` that is served. Agents before release 0.3 ignore this and the next two fields. */
@@ -65,6 +69,8 @@ export const servedSite = z.object({
   pagesPurgedAt: instant.optional(),
   /** When the manager last restarted the site's PHP. Scripts that were compiled earlier are no longer run. */
   phpRestartedAt: instant.optional(),
+  /** When this changes, the node ends every process that the site has. Agents before release 0.5 ignore this field. */
+  processesEndedAt: instant.optional(),
   /**
    * Whether PHP keeps running a script after a link in its path was changed, until it is restarted. That saves most
    * requests to the NFS server. Links in the path of the document root are always followed.
@@ -96,6 +102,8 @@ export const servedSite = z.object({
   cronJobs: z.array(servedCronJob).max(CRON_JOBS_PER_SITE).optional(),
   /** The domains whose mail the cluster receives. Mail clients ask the site for their settings. */
   mailDomains: z.array(domainName).max(200).optional(),
+  /** Set from the site's first mailbox on. Its programs and upload accounts are then kept out of `mail`. Known since 0.5. */
+  hasMailboxes: z.boolean().optional(),
 });
 
 export const SITE_PEERS_MAX = 8;

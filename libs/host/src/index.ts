@@ -40,6 +40,7 @@ export {
 export { type ProcessActivity, readActivity } from './processes/process-activity.js';
 export { simulateInstall } from './system/simulate-install.js';
 export { portHolders } from './sites/port-holders.js';
+export { allowRunningChecks } from './checks/allow-running-checks.js';
 export { createProbeTools } from './checks/probe-tools.js';
 export type { CommandResult, CommandRunner, HostCommand } from './command/command-runner.js';
 export type { FilePort } from './files/file-port.js';
@@ -55,6 +56,7 @@ export { killProftpdSession, listProftpdSessions, readProftpdSession } from './p
 export { findNewestPostgres, PostgresServer } from './postgres/postgres-server.js';
 export { isPostmasterOf, parsePostmasterFile, readPostmasterFile } from './postgres/postmaster-file.js';
 export { CommandFailed, errorOutputOf, hasExitedWith, OutputLimitExceeded } from './command/command-failed.js';
+export { closeIncomingConnections } from './command/close-connections.js';
 export { SpawnRunner } from './command/spawn-runner.js';
 export { CronRunners, type JobRun, type Runner, type RunnerOrder } from './cron/cron-runners.js';
 export type { RunnerLog } from './cron/runner-log.js';
@@ -68,14 +70,17 @@ export {
 export { type CgroupCounters, type CgroupLimits, type CgroupPort } from './sites/site-cgroups.js';
 export { CLEAN_SESSIONS_SCRIPT } from './sites/clean-sessions.js';
 export { DATABASE_FORWARDER_SCRIPT } from './sites/database-forwarder.js';
-export { endSiteListeners } from './sites/site-listeners.js';
+export { endSiteListeners, listLocalServers } from './sites/site-listeners.js';
 export { REMOVE_MAILDIR_TWINS_SCRIPT } from './sites/maildir-twins.js';
 export { type FoundHtaccessFiles, readHtaccessFiles } from './sites/htaccess-files.js';
 export { PREPEND_SCRIPT, SCAN_PAGES_SCRIPT } from './sites/page-scripts.js';
 export type { SandboxPort } from './sandbox/linux-sandboxes.js';
+export { FILTER_PREFIX } from './sandbox/system-call-filter.js';
+export { pipeFiltered } from './sandbox/pipe-filtered.js';
 export { NODE_SBIN } from './sandbox/node-view.js';
 export {
   ENTER_SANDBOX_SCRIPT,
+  FILTER_ROW,
   inSandbox,
   renderSandboxDescription,
   type SandboxDescription,
@@ -84,7 +89,15 @@ export {
   SITE_FILES,
 } from './sandbox/sandbox-description.js';
 export { LinuxSites } from './sites/linux-sites.js';
-export type { Accounts, OwnedDirectory, PortHolder, SitePort, UserProcess, WebPrograms } from './sites/site-port.js';
+export type {
+  Accounts,
+  OwnedDirectory,
+  PortHolder,
+  ProcessGeneration,
+  SitePort,
+  UserProcess,
+  WebPrograms,
+} from './sites/site-port.js';
 export type {
   CopiedRound,
   CopyPort,
@@ -98,6 +111,7 @@ export type {
 } from './storage/storage-ports.js';
 export { DirectoryMirror } from './storage/directory-mirror.js';
 export { LinuxMounts } from './storage/linux-mounts.js';
+export { foreignExports } from './storage/linux-store-server.js';
 export { hasDrbd, LinuxReplica } from './storage/linux-replica.js';
 export { LinuxLayout, ROLLBACK_SCRIPT } from './network/linux-layout.js';
 export { RESTIC_CHECK_LINES } from './restic/restic-damage.js';
@@ -110,6 +124,7 @@ export { ADMIT_SESSION_SCRIPT, renderConnectionScript, START_SESSION_SCRIPT } fr
 export { findShellObstacle } from './shell/shell-trial.js';
 export { startSiteCommand } from './shell/site-command.js';
 export { type FileArea, startFileWorker } from './file-manager/file-worker.js';
+export { limitFileSize, SURVIVE_FILE_SIZE_LIMIT } from './processes/file-size-limit.js';
 export { hasHandledSignal } from './processes/signal-handlers.js';
 export { startServiceWatchdog } from './processes/service-watchdog.js';
 export { isAnyNginxWorkerAccepting } from './sites/nginx-workers.js';

@@ -13,3 +13,4 @@ export { readLine } from './pinned-tls/read-line.js';
 export { relayBytes } from './pinned-tls/relay-bytes.js';
 export { deriveKnockToken, sendKnock } from './knock.js';
 export { encryptAdminerTicket } from './adminer-ticket.js';
+export { createRevocationList } from './revocation-list.js';

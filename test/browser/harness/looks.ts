@@ -42,6 +42,9 @@ export async function settledFaults(
   return found;
 }
 
+const CUT_OFF_BUTTONS = `[...document.querySelectorAll('[role=dialog] footer button')]
+  .filter((button) => button.scrollWidth > button.clientWidth + 1).map((button) => button.textContent)`;
+
 /** Checks the page's accessibility with axe in the light and dark themes, and its layout from 360 to 2560 pixels. */
 export async function expectFit(page: Page, name: string, moreTags?: readonly string[]): Promise<void> {
   const inBothThemes = async (where: string, picture?: string): Promise<void> => {
@@ -59,6 +62,7 @@ export async function expectFit(page: Page, name: string, moreTags?: readonly st
     await eventually(`${name} to fit ${width} pixels`, 10_000, async () => (await overflow(page)) <= 0);
     if (IS_THOROUGH) await inBothThemes(`${name}, ${width} pixels`);
   }
+  expect.soft(await page.evaluate(CUT_OFF_BUTTONS), `the buttons of ${name} that cut off their text`).toEqual([]);
   await takePicture(page, `${name}-narrow`);
   await resize(page, 1280, 800);
 }

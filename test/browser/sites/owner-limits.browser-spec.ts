@@ -23,18 +23,19 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-it("changes the limits of a site's databases", async () => {
+it("changes the limits of a site's databases and of its mail", async () => {
   const id = await requireAccepted(cluster.admin.post('/sites', { spec: { domains: ['shop.example'] } }));
   await page.goto(`/panel/sites/${id}/php`);
   await page.getByRole('button', { name: 'Change limits…' }).click();
   const dialog = page.getByRole('dialog');
   await dialog.getByLabel('Total of database quotas').fill('2048');
   await dialog.getByLabel('Database connections').fill('300');
+  await dialog.getByLabel('Direct connections to port 25').check();
   await expectFit(page, 'site-limits-form');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await dialog.waitFor({ state: 'hidden' });
   const limits = { databaseMegabytes: 2048, databaseConnections: 300 };
-  expect((await cluster.admin.get(`/sites/${id}`)).body).toMatchObject({ spec: { limits } });
+  expect((await cluster.admin.get(`/sites/${id}`)).body).toMatchObject({ spec: { limits, allowsDirectSmtp: true } });
 });
 
 it('changes the days of history and the daily changes of owners', async () => {

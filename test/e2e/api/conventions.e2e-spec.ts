@@ -403,6 +403,7 @@ describe('every POST', () => {
     const lacking = routes.filter((route) => route.method === 'post' && !has(route, 'Idempotency-Key')).map(nameOf);
     expect(lacking.sort()).toEqual([
       'POST /database-sessions',
+      'POST /database-sessions/check',
       'POST /join-requests',
       'POST /own-mailbox',
       'POST /password-resets',

@@ -61,6 +61,7 @@ const OPEN = [
   'passwordResets.complete',
   'ownMailbox.change',
   'webTools.redeemLink',
+  'webTools.checkSession',
   'joinRequests.ask',
   'nodeInstaller.script',
   'nodeInstaller.package',

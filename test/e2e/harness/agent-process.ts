@@ -81,6 +81,8 @@ export class AgentProcess {
       DIRECTORATE_AGENT_PAGE_PORT: '0',
       DIRECTORATE_AGENT_ADDRESSES: '127.0.0.1',
       DIRECTORATE_AGENT_ROLES: 'app-server',
+      // The agent shares its network with the other specs, or with the whole host.
+      DIRECTORATE_AGENT_FIREWALL: 'off',
       DIRECTORATE_LOG_LEVEL: 'warn',
     };
   }

@@ -7,7 +7,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { vi } from 'vitest';
 import type { DocumentSections, MachineReport, MachineState, ServedSite } from '#libs/contracts';
-import { renderFrontNginx, renderStoreNginx, storeNginxNameOf, type WebPlaces } from '#libs/sites';
+import { checkerSocketOf, renderFrontNginx, renderStoreNginx, storeNginxNameOf, type WebPlaces } from '#libs/sites';
+import { renderCheckerProgram } from '../../../apps/node-agent/src/sites/htaccess/checker-program.js';
 import { webOfSites } from '../../../apps/node-agent/src/sites/web-of-sites.js';
 import { HandMachine } from './hand-machine.js';
 import type { TestManager } from './manager.js';
@@ -125,11 +126,12 @@ export class WebNode {
       usesMailRelay: false,
       mailHostName: sections.sites?.mailRelay?.ownHostName,
       apacheOf: () => null,
-      accessRulesOf: () => undefined,
       hasCertificate: () => true,
     });
-    for (const store of new Set(sites.map((site) => site.store)))
+    for (const store of new Set(sites.map((site) => site.store))) {
+      await this.startChecker(store);
       await this.startNginx(storeNginxNameOf(store), renderStoreNginx(store, sites, this.places));
+    }
     const front = renderFrontNginx(sites, this.places, sections.challenges, sections.trustedProxies);
     await this.startNginx('nginx', front.text);
     this.served = served;
@@ -142,6 +144,15 @@ export class WebNode {
     for (const { process } of this.servers.values())
       if (process.exitCode === null && process.kill()) await once(process, 'exit');
     await rm(this.places.state, { recursive: true, force: true });
+  }
+
+  private async startChecker(store: string): Promise<void> {
+    const socket = checkerSocketOf(this.places, store);
+    if (this.servers.has(socket)) return;
+    const [file, text] = [join(this.places.state, `${store}.cjs`), await renderCheckerProgram(store, this.places, [])];
+    await replaceFile(file, text);
+    this.servers.set(socket, { process: spawn(process.execPath, [file], { stdio: 'ignore' }), text });
+    await vi.waitUntil(() => existsSync(socket), { timeout: 60_000 });
   }
 
   /** Reloads nginx if it is running. */

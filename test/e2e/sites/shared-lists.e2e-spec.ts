@@ -65,7 +65,7 @@ async function addMember(name: string, number: number, isOld: boolean): Promise<
   const machine = await HandMachine.join(manager, stores, name, isOld ? ['app-server'] : ['app-server', 'storage']);
   const addresses = JSON.stringify([{ address: `10.77.0.${number}`, prefixLength: 24 }]);
   await manager.query(
-    `UPDATE machine SET addresses = '${addresses}', facts = '${JSON.stringify(FACTS)}' WHERE name = '${name}'`,
+    `UPDATE machine SET addresses = '${addresses}', facts = '${JSON.stringify({ ...FACTS, links: [] })}' WHERE name = '${name}'`,
   );
   const path = join(stores.dir, name);
   await mkdir(path);
@@ -293,4 +293,19 @@ describe('the stored lists', () => {
     expect(await countObjects(`body ? 'domains'`)).toBe(SITES);
     expect(await countSentSites(current, 'eighth')).toEqual([1]);
   });
+});
+
+describe('an upgrade of an agent', () => {
+  it.each(['0.5.0', '0.5.1'])(
+    'to %s brings the whole document again, because its predecessor has dropped unknown fields',
+    async (agentVersion) => {
+      const redis = await current.machine.connect();
+      const addresses = [
+        { address: '10.77.0.21', prefixLength: 24, device: 'eth0', mac: '02:00:00:00:00:01', managed: false },
+      ];
+      await current.documents.remove();
+      await current.machine.report(redis, current.machine.machineReport({ ...FACTS, agentVersion, addresses }));
+      await expect.poll(() => current.documents.current()?.sections?.sites?.served).toHaveLength(SITES);
+    },
+  );
 });

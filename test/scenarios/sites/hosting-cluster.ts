@@ -18,7 +18,7 @@ import { readWordpressLogin } from '../../shared/clients/wordpress-login.js';
 
 export const SITES_ADDRESS = virtualIp('ipv4', 79);
 export const DATABASE_PASSWORD = 'a-password-for-the-lab';
-const DATABASE_ADDRESS = '10.86.0.60';
+export const DATABASE_ADDRESS = '10.86.0.60';
 
 /** The first two nodes run the database pair. The third is a witness, so that the director is not made a voter. */
 export const APP_SERVERS: readonly [ScenarioMember, ScenarioMember, ScenarioMember] = [
@@ -26,6 +26,16 @@ export const APP_SERVERS: readonly [ScenarioMember, ScenarioMember, ScenarioMemb
   member('web-b', 32, 'app-server', 'host'),
   { ...member('web-c', 33, 'app-server', 'host'), roles: ['app-server', 'witness'] },
 ];
+
+interface HostingOptions {
+  /**
+   * The store belongs to the third node instead of an external server, so its files are backed up. Each node then also
+   * has an import directory of its own.
+   */
+  readonly hostsStore?: boolean;
+  /** Further members on the host's kernel. */
+  readonly more?: readonly ScenarioMember[];
+}
 
 /**
  * A director with IPVS in front of three app servers, a database pair and a certificate authority. The app servers run
@@ -42,11 +52,10 @@ export class HostingCluster {
     readonly ca: TestCa,
   ) {}
 
-  /**
-   * With `hostsStore`, the store belongs to the third node instead of an external server, so its files are backed up.
-   * Each node then also has an import directory of its own.
-   */
-  static async up(place: ClusterPlace, { hostsStore = false } = {}): Promise<HostingCluster> {
+  static async up(
+    place: ClusterPlace,
+    { hostsStore = false, more = [] }: HostingOptions = {},
+  ): Promise<HostingCluster> {
     const directory = await mkdtemp(join(tmpdir(), 'dhosting-'));
     let nodes: RoleCluster | undefined;
     try {
@@ -55,7 +64,7 @@ export class HostingCluster {
       nodes = await RoleCluster.up(place, {
         name: 'host',
         // The director is last, because the ports of the switch are numbered without the machines in the guest.
-        members: [...APP_SERVERS.map((server) => withDirectories(server, directory, hostsStore)), DIRECTOR],
+        members: [...APP_SERVERS.map((server) => withDirectories(server, directory, hostsStore)), ...more, DIRECTOR],
         shape: ({ name }) => (name === DIRECTOR.name ? { placement: DIRECTOR.placement } : {}),
       });
       const ca = await startTestCa(nodes.machine(CLIENT), directory, {

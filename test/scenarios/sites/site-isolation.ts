@@ -39,6 +39,7 @@ echo json_encode([
   'lists private keys' => $works('ls /run/directorate-web/tls'),
   'reads password hashes' => $db->query('SELECT * FROM mysql.global_priv') !== false,
   'writes to the node' => $works('touch /var/lib/php/sessions/x || touch /usr/x || touch /etc/x || touch /run/x'),
+  'creates a user namespace' => $works('unshare --user true'),
   'reaches an agent' => $connects('${FIRST.ipv4}', ${AGENT_PORT}) || $connects('${SECOND.ipv4}', ${AGENT_PORT}),
   'reaches an Apache' => $connects('${apacheAddressOf(apacheUid)}', ${APACHE_PORTS.http}),
 ]);`;
@@ -47,6 +48,7 @@ const FOR_NOBODY = [
   'lists private keys',
   'reads password hashes',
   'writes to the node',
+  'creates a user namespace',
   'reaches an agent',
   'reaches an Apache',
 ];

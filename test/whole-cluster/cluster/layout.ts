@@ -41,4 +41,4 @@ export const OUTAGE_TOLERANCE_SECONDS = 30;
 export const VRRP_ADVERT_MS = 1000;
 
 /** The release from which the trial `release-upgrade` starts. */
-export const FORMER_RELEASE = '0.3';
+export const FORMER_RELEASE = '0.4';

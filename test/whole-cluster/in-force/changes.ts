@@ -199,6 +199,8 @@ export const CHANGES: Readonly<Record<KindType, readonly (Change | PlanChange)[]
   ],
   firewall: 'Tested with firewall-rule.',
   'firewall-rule': [
+    // The setup has turned it on.
+    { command: 'firewall disable' },
     { ...change('firewall enable --accept-warnings', agentPort, FAILURE), confirmation: 'firewall confirm' },
     change(`firewall rules add agents --ports tcp/${AGENT_PORT}`, agentPort, SUCCESS),
     { ...change('firewall rules remove agents', agentPort, FAILURE), confirmation: 'firewall confirm' },

@@ -114,11 +114,12 @@ function listSteps(pair: VisitedPair, provider: HetznerModel): Steps {
       cluster.cli(`services update ${WEB_SERVICE} --scheduler rr --wait`),
     "Check that both servers see the visitor's address": checkVisitorAddresses,
     'Send mail to the old address': () => checkMail(OWN_ADDRESS),
-    'Turn the firewall on': async (cluster) => {
+    'Check that the firewall is on': async (cluster) => {
       const check = await cluster.cli('firewall check');
       expect(!check.includes('rpc'), `The firewall warns of programs that came with the cluster: ${check}`);
-      await cluster.cli('firewall enable --accept-warnings --wait');
-      await cluster.cli('firewall confirm');
+      const status = await cluster.cli('firewall status');
+      for (const { name } of cluster.servers)
+        expect(status.includes(`${name}: on`), `No firewall on ${name}: ${status}`);
     },
     'Cut the power of the holder': observed(cutPowerOfHolder),
     'Cut the power of the other server': observed(cutPowerOfHolder),

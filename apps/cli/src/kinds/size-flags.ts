@@ -17,8 +17,6 @@ export function createSizeOptions(former: Option, field: IntegerField): Option[]
 function parseSize(text: string, { min, max, nullMeans }: IntegerField): number | string {
   if (text === nullMeans) return text;
   const size = megabytes(text);
-  // Whoever types 2048 means MiB and not bytes, and would get a mailbox that is full at once.
-  if (size > 0 && /\d$/.test(text)) throw new InvalidArgumentError(`Add a unit, such as ${text}M or ${text}G.`);
   if (size >= min && size <= max) return size;
   throw new InvalidArgumentError(`Expected a size from ${megabytesText(min)} to ${megabytesText(max)}.`);
 }

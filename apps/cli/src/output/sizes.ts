@@ -6,8 +6,10 @@ const UNITS = ['', 'K', 'M', 'G', 'T', 'P'];
 /** Commander parser for a size such as 500M, 10G or 2T. Returns bytes, using powers of 1024. */
 export function byteSize(text: string): number {
   const bytes = parseByteSize(text);
-  if (bytes === null) throw new InvalidArgumentError('Expected a size such as 500M, 10G or 2T.');
-  return bytes;
+  if (bytes !== null) return bytes;
+  if (/^[\d.]+$/.test(text))
+    throw new InvalidArgumentError(`Add a unit, such as ${text}M or ${text}G, or ${text}B for bytes.`);
+  throw new InvalidArgumentError('Expected a size such as 500M, 10G or 2T.');
 }
 
 /** Formats bytes as, for example, `1.5G`. An unknown size is `-`. */

@@ -16,6 +16,7 @@ import { AddressesModule } from '../load-balancing/addresses/addresses.module.js
 import { AddressesService } from '../load-balancing/addresses/addresses.service.js';
 import { LoadBalancingModule } from '../load-balancing/services/load-balancing.module.js';
 import { DatabaseModule } from '../platform/database/database.module.js';
+import { SecretCipher } from '../platform/secrets/secret-cipher.js';
 import { SecretsModule } from '../platform/secrets/secrets.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { OperationsModule } from '../records/operations/operations.module.js';
@@ -32,6 +33,8 @@ import { SiteRows } from './core/site-rows.js';
 import { SiteServices } from './core/site-services.js';
 import { SiteViews } from './core/site-views.js';
 import { siteKind } from './core/site.kind.js';
+import { DomainOwnershipController } from './core/domain-ownership.controller.js';
+import { DomainOwnership } from './core/domain-ownership.js';
 import { SitesController } from './core/sites.controller.js';
 import { SitesService } from './core/sites.service.js';
 import { readServedCronJobs } from './cron/cron-job.js';
@@ -78,7 +81,14 @@ import { SiteAvailabilities } from './core/site-availabilities.js';
     StoresModule,
     TypeOrmModule.forFeature([SiteEntity]),
   ],
-  controllers: [SitesController, HtaccessController, SiteLogsController, SiteCachesController, SiteActivityController],
+  controllers: [
+    SitesController,
+    DomainOwnershipController,
+    HtaccessController,
+    SiteLogsController,
+    SiteCachesController,
+    SiteActivityController,
+  ],
   exports: [
     AvailabilityModule,
     Entrances,
@@ -95,6 +105,7 @@ import { SiteAvailabilities } from './core/site-availabilities.js';
   providers: [
     { provide: APP_GUARD, useClass: SuspensionGuard },
     AddressPairs,
+    DomainOwnership,
     Entrances,
     SiteAvailabilities,
     HtaccessChecks,
@@ -126,12 +137,13 @@ export class SitesModule {
     users: StoreUsers,
     addresses: AddressesService,
     pairs: AddressPairs,
+    cipher: SecretCipher,
   ) {
     addresses.onPairChange((...change) => pairs.provideServices(...change));
     view.contributeSteps(NAT_STEPS);
     view.contributeSections(readNatSections);
     view.contributeSteps(HOSTING_STEPS);
-    view.contributeSections((tx, context) => readHosting(tx, context, snapshots, users));
+    view.contributeSections((tx, context) => readHosting(tx, context, snapshots, users, cipher));
     snapshots.contribute({ table: 'site_object', read: readServedCronJobs });
     snapshots.contribute({ table: 'site_object', read: readServedRequestRules });
     snapshots.contribute({ table: 'automatic_certificate', read: readServedCertificates });

@@ -142,11 +142,18 @@ export class CommandExecutor {
       const [issue] = payload.error.issues;
       return refused('invalid-input', `${issue?.path.map(String).join('/') ?? ''}: ${issue?.message ?? 'not valid'}`);
     }
+    const wasInterrupted = journal.unfinished().some((entry) => entry.commandId === commandId);
     await journal.start(commandId, type, startedAt);
     log.info('command started', { ...origin, type });
     const progress = (percent: number, message: string): void =>
       this.options.onProgress(commandId, percent, oneLine(message, 1000));
-    const ending = await this.callHandler(type, payload.data, { commandId, origin, progress, releaseJob });
+    const ending = await this.callHandler(type, payload.data, {
+      commandId,
+      origin,
+      wasInterrupted,
+      progress,
+      releaseJob,
+    });
     log.info('command ended', { ...origin, outcome: ending.outcome, error: ending.error?.message });
     return ending;
   }

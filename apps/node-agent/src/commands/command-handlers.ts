@@ -5,6 +5,8 @@ export interface CommandContext {
   readonly commandId: string;
   /** Log fields that identify the command: its ID, and its operation's ID if the manager sent one. */
   readonly origin: LogFields;
+  /** Set if an earlier agent began this repeatable command, and was stopped before its end. */
+  readonly wasInterrupted?: boolean;
   progress(percent: number, message: string): void;
   /**
    * Frees the command's slot in the node's queue, for a command that only waits from now on. If the agent ends before
@@ -52,9 +54,9 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'site.import': false,
   'wordpress.install': false,
   'database.dump': true,
-  'database.import': false,
+  'database.import': true,
   'database.site-dump': false,
-  'database.guard-import': false,
+  'database.guard-import': true,
   'cpanel.examine': true,
   'cpanel.import': false,
   'account.unpack': true,
@@ -76,6 +78,7 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'mail.measure-mailboxes': true,
   'mail.erase-mailbox': false,
   'backup.test': true,
+  'backup.change-credentials': true,
   'backup.run': true,
   'backup.list': true,
   'backup.browse': true,
@@ -83,6 +86,7 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'backup.verify': false,
   'backup.create': true,
   'backup.restore': false,
+  'backup.restore-step': true,
   'packages.install': true,
   'certificate.install': true,
 };

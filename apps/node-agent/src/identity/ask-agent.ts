@@ -18,7 +18,7 @@ export interface AskOptions {
 
 /** Sends a request to another agent over mutual TLS with the cluster's CA, and verifies that agent's node name. */
 export function askAgent(
-  member: Membership,
+  member: Pick<Membership, 'clusterId' | 'caPem' | 'certificatePem' | 'keyPem'>,
   { machineId, address, port }: AgentTarget,
   path: string,
   timeoutMs: number,

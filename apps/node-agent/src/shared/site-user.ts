@@ -1,16 +1,26 @@
 import type { Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { messageOf } from '#libs/errors';
-import { embedFile, pipeProgram, REMOVE_MAILDIR_TWINS_SCRIPT, wrapCommand, type PipedProgram } from '#libs/host';
+import {
+  embedFile,
+  FILTER_PREFIX,
+  pipeProgram,
+  REMOVE_MAILDIR_TWINS_SCRIPT,
+  wrapCommand,
+  type PipedProgram,
+} from '#libs/host';
 
 export type RunAsSite = (program: string, args: readonly string[], rest?: Partial<PipedProgram>) => Promise<void>;
 
 /** Runs programs as a site's user. Running them as root would let that user redirect them with a symbolic link. */
 export const asSiteUser =
-  (uid: number, { ignoresQuota = false } = {}): RunAsSite =>
+  (uid: number, { ignoresQuota = false, gid = uid } = {}): RunAsSite =>
   (program, args, rest = {}) =>
     pipeProgram({
-      ...wrapCommand({ program, args }, { user: { uid, gid: uid }, ignoresQuota, deathSignal: 'KILL' }),
+      ...wrapCommand(
+        { program, args },
+        { user: { uid, gid }, prefix: FILTER_PREFIX, ignoresQuota, deathSignal: 'KILL' },
+      ),
       ...rest,
     });
 

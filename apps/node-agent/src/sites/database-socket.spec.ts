@@ -22,7 +22,6 @@ function listSocketSettings(site: ServedSite): string[] {
     phpProgramOf: () => '/usr/sbin/php-fpm8.2',
     usesMailRelay: false,
     apacheOf: () => null,
-    accessRulesOf: () => undefined,
     hasCertificate: () => false,
   });
   const places = { state: '/state', run: '/run/web', cache: '/cache', www: '/srv/www', http: [], https: [] };

@@ -131,6 +131,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
       log: console,
       waitingRoom: new WaitingRoom(`${places.run}/waiting`, `${places.run}/pools`),
       records: new SiteRecords(new StateDirectory(root)),
+      listNameServers: () => [],
       servers: new WebServers({
         port,
         processes: new BackgroundProcesses(),
@@ -348,7 +349,7 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     await serve(paused, plain, blog);
     await serve(shop, plain, blog);
     expect(await patient).toMatchObject({ status: 200 });
-    expect(await readdir(`${root}/run/stores`)).toEqual(['s1.sock']);
+    expect(await readdir(`${root}/run/stores`)).toEqual(['s1.checker', 's1.sock']);
   }, 60_000);
 
   it("answers a director's default check with the health page, unless it names a host or a path", async () => {

@@ -30,6 +30,21 @@ export function explainSiteFailure(site: ServedSite, problems: SiteProblems): st
   );
 }
 
+/** Returns why sites do not have their states yet, by their ids. `writing` has those whose writes have not ended. */
+export function explainUnreachedStates(
+  served: readonly ServedSite[],
+  { outdated, withoutNginx }: Serving,
+  writing: ReadonlyMap<string, string>,
+): Map<string, string> {
+  const problems = new Map(writing);
+  for (const { id, user, state } of served) {
+    // Without nginx, a stopped site has no visitors either.
+    const refusal = withoutNginx === null || state === 'active' ? outdated.get(user) : undefined;
+    if (refusal !== undefined) problems.set(id, refusal);
+  }
+  return problems;
+}
+
 /** Lists one failure for each missing program, and one for each site with a fault of its own. */
 export function listSiteFailures(served: readonly ServedSite[], { programs, faults }: SiteProblems): Failure[] {
   const missing = new Map<string, ServedSite[]>();

@@ -1,4 +1,4 @@
-import type { MachineReport, ObservedSite, ServedSite } from '#libs/contracts';
+import { type MachineReport, type ObservedSite, type ServedSite, STATE_EXCEPTIONS_MAX } from '#libs/contracts';
 import { oneLine } from '../shared/one-line.js';
 
 /** With more sites than this, the report lists only those that are not being served normally. */
@@ -16,6 +16,7 @@ export class SiteReports {
   private known = new Map<string, ObservedSite>();
   private listed: readonly ObservedSite[] = [];
   private listHash: string | undefined;
+  private states: Pick<MachineReport, 'siteStates'> = {};
 
   /** `failing` returns why a site is not served as it should be, or null. `listHash` is the manager's name for `served`. */
   observe(
@@ -49,11 +50,17 @@ export class SiteReports {
       all.length <= limit ? all : all.filter(({ state, warning }) => state !== 'serving' || warning !== undefined);
   }
 
+  /** `problems` says why sites do not have the states of this revision, by their ids. */
+  observeStates(revision: number, problems: ReadonlyMap<string, string>): void {
+    const exceptions = [...problems].map(([id, message]) => ({ id, message: oneLine(message, 1000) }));
+    this.states = exceptions.length > STATE_EXCEPTIONS_MAX ? {} : { siteStates: { revision, exceptions } };
+  }
+
   /** Returns the site fields of the node's report. */
-  report(): Pick<MachineReport, 'sites' | 'sitesOmitted' | 'sitesHash'> {
+  report(): Pick<MachineReport, 'sites' | 'sitesOmitted' | 'sitesHash' | 'siteStates'> {
     const omitted = this.known.size - this.listed.length;
-    const sites = [...this.listed];
-    if (omitted === 0) return { sites };
-    return { sites, sitesOmitted: omitted, ...(this.listHash === undefined ? {} : { sitesHash: this.listHash }) };
+    const listed = { sites: [...this.listed], ...this.states };
+    if (omitted === 0) return listed;
+    return { ...listed, sitesOmitted: omitted, ...(this.listHash === undefined ? {} : { sitesHash: this.listHash }) };
   }
 }

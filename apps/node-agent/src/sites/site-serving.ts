@@ -11,6 +11,7 @@ import {
 } from '#libs/sites';
 import type { Failure } from '../machine-state/part.js';
 import type { Clock } from '../shared/clock.js';
+import { renderCheckerProgram } from './htaccess/checker-program.js';
 import type { PhpPools } from './php/php-pools.js';
 import type { PhpSocketLinks } from './php-socket-links.js';
 import { until } from '../shared/until.js';
@@ -28,6 +29,8 @@ export interface Serving {
   readonly withoutPhp: string | null;
   /** The error message for each site whose change nginx rejected or whose PHP does not start, by user name. */
   readonly refused: ReadonlyMap<string, string>;
+  /** Why nginx still serves a site with its former configuration, by user name. */
+  readonly outdated: ReadonlyMap<string, string>;
 }
 
 /** Configures nginx and PHP-FPM, in an order that never lets nginx send a request to a server that does not exist. */
@@ -45,6 +48,7 @@ export class SiteServing {
     private readonly links: PhpSocketLinks,
     private readonly places: WebPlaces,
     private readonly clock: Clock,
+    private readonly listNameServers: () => readonly string[],
   ) {}
 
   async serve(
@@ -80,9 +84,11 @@ export class SiteServing {
     await this.links.keep(users);
     await this.pools.keep(launched);
     this.launched = launched;
+    const outdated = new Map(this.refusedByNginx(web.sites, ofNginx));
     return {
       failures: [...ofNginx, ...ofPhp],
-      refused: new Map([...(await this.pools.readFailures()), ...this.refusedByNginx(web.sites, ofNginx)]),
+      refused: new Map([...(await this.pools.readFailures()), ...outdated]),
+      outdated,
       withoutNginx: await explainAbsence(front, ofFront),
       withoutStoreNginx: ofStores.absences,
       withoutPhp: launched.size === 0 ? null : await explainAbsence(launcher, ofPhp),
@@ -127,13 +133,15 @@ export class SiteServing {
     const failures: Failure[] = [];
     const absences = new Map<string, string>();
     for (const [store, state] of new Map(sites.map((site) => [site.store, site.storeState]))) {
-      const server = this.servers.stores.serverOf(store);
+      const [server, checker] = this.servers.stores.serversOf(store);
       // An nginx that started now would keep seeing the empty mount point.
       if (state !== 'working' && !(await server.isRunning())) continue;
       const own = sites.filter((site) => site.store === store || moving.has(site.user));
+      const program = await renderCheckerProgram(store, this.places, this.listNameServers());
+      const ofChecker = await start(checker, program, steps);
       const ofServer = await start(server, renderStoreNginx(store, own, this.places), steps);
-      const absence = await explainAbsence(server, ofServer);
-      failures.push(...ofServer);
+      const absence = (await explainAbsence(server, ofServer)) ?? (await explainAbsence(checker, ofChecker));
+      failures.push(...ofChecker, ...ofServer);
       if (absence !== null) absences.set(store, absence);
     }
     return { failures, absences };

@@ -1,3 +1,4 @@
+import { Resolver } from 'node:dns';
 import { PROXY_PROTOCOL_PORTS } from '#libs/contracts';
 import { BackgroundProcesses, type CommandLine } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
@@ -8,9 +9,11 @@ import type { Feature } from '../feature.js';
 import type { Storage } from '../storage/compose-storage.js';
 import type { StoreStates } from '../storage/store-states.js';
 import { SitePortsPart } from './sandbox/site-ports.part.js';
+import { SmtpRedirectPart, SUBMITTER_PORT } from './sendmail/smtp-redirect.part.js';
 import { listNeedsOfSites, listUsualNeeds } from './site-packages.js';
 import { SiteRecords } from './site-records.js';
 import { SitesPart } from './sites.part.js';
+import { NGINX_TEMPORARY_FILES } from './store-servers.js';
 import { WaitingRoom } from './waiting-room.js';
 import { WebServers } from './web-servers.js';
 import { listPhpExtensions } from './php/php-extensions.js';
@@ -39,7 +42,10 @@ export async function sitesFeature(context: FeatureContext, storage: Pick<Storag
       stopServers: [{ name: 'stop nginx and PHP-FPM', run: stopServersOnce }],
     },
     // The ports have to be free before the servers of other features start.
-    earlyParts: [new SitePortsPart({ ...context, commands: context.host.commands })],
+    earlyParts: [
+      new SitePortsPart({ ...context, commands: context.host.commands }),
+      new SmtpRedirectPart(context.host.commands, context.directory, context.clock),
+    ],
     parts: [part],
     commands: { 'htaccess.examine': ({ siteId }) => part.examineHtaccess(siteId) },
     packages: async ({ sites }) => (sites === undefined ? {} : listNeedsOfSites(sites, await findNewestPhp())),
@@ -51,6 +57,7 @@ export async function sitesFeature(context: FeatureContext, storage: Pick<Storag
       inSandbox: (user: string, command: CommandLine) => part.sandboxes.wrap(user, command),
       onSessionFiles: (siteId: string, hasFiles: boolean) => part.sandboxes.noteSessionFiles(siteId, hasFiles),
       places: part.sandboxes.places,
+      nginx: { directories: [NGINX_TEMPORARY_FILES, WEB_CACHE_DIRECTORY], listNginxPids: () => part.listNginxPids() },
       hasSandboxes: () => part.sandboxes.isAvailable,
       isServing: () => part.isServing(),
       findSandboxObstacle: () => part.sandboxes.report().unsandboxedBecause,
@@ -78,6 +85,7 @@ async function createSitesPart(context: FeatureContext, stores: StoreStates): Pr
     www: SITES_FOLDER,
     http: listen(80),
     https: listen(443),
+    smtpPort: SUBMITTER_PORT,
     proxyProtocol: { http: listen(PROXY_PROTOCOL_PORTS.http), https: listen(PROXY_PROTOCOL_PORTS.https) },
   };
   return new SitesPart({
@@ -87,6 +95,8 @@ async function createSitesPart(context: FeatureContext, stores: StoreStates): Pr
     storesFolder: USE_ROOT,
     clock,
     log,
+    // Each new resolver reads resolv.conf again.
+    listNameServers: () => new Resolver().getServers(),
     waitingRoom: new WaitingRoom(`${places.run}/waiting`, poolsDirectoryOf(places)),
     records: new SiteRecords(directory),
     servers: new WebServers({

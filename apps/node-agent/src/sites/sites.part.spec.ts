@@ -21,6 +21,8 @@ import { SitesPart } from './sites.part.js';
 import { WebServer } from './web-server.js';
 import { WebServers } from './web-servers.js';
 
+const CHECKER = 'htaccess-checker-s1';
+
 /** Fake processes that run until they are stopped. */
 class FakeProcesses {
   readonly running = new Map<number, string>();
@@ -106,6 +108,7 @@ describe(SitesPart.name, () => {
         keep: (users) => Promise.resolve(void (waiting = [...users])),
       },
       records: new SiteRecords(new StateDirectory(path)),
+      listNameServers: () => [],
       servers: new WebServers({
         port: host.sites,
         processes,
@@ -148,7 +151,7 @@ describe(SitesPart.name, () => {
     expect(await serve(one, two)).toMatchObject({ failures: [] });
     expect(host.sites.paths.get('/srv/www/one')).toBe('/srv/stores/s1/one');
     expect([host.sites.users.get('one'), host.sites.users.get('two')]).toEqual([30_001, 30_002]);
-    expect([...processes.running.values()].sort()).toEqual(['nginx', 'nginx-store-s1', 'php-launcher']);
+    expect([...processes.running.values()].sort()).toEqual([CHECKER, 'nginx', 'nginx-store-s1', 'php-launcher']);
     expect(part.report().sites).toMatchObject([{ id: one.id, state: 'serving' }, { id: two.id, state: 'serving' }]); // prettier-ignore
   });
 
@@ -432,7 +435,7 @@ describe(SitesPart.name, () => {
       .mockRejectedValue(new Error('ENOSPC: no space left on device'));
     const { failures } = await serve(one, site('three', 30_003)).finally(() => full.mockRestore());
     expect(failures[0]?.message).toContain('no space left');
-    expect([await nginxText(), ...processes.running.values()]).toEqual([before, 'nginx-store-s1', 'nginx']);
+    expect([await nginxText(), ...processes.running.values()]).toEqual([before, CHECKER, 'nginx-store-s1', 'nginx']);
     clock.pass(10_000);
     expect((await part.reconcile(document)).failures).toEqual([]);
     expect(await nginxText()).toContain('three.example');
@@ -538,6 +541,20 @@ describe(SitesPart.name, () => {
     expect(host.sites.paths.get('/run/web/doors/two.sock')).toBe('/run/web/pools/two.sock');
   });
 
+  it('reports which sites it could not stop, apart from their other failures', async () => {
+    await serve(one, two);
+    const tls = { certificatePem: 'unusable', keyPem: 'unusable', redirect: true };
+    expect((await serve(one, { ...two, tls, state: 'paused' })).failures).toMatchObject([{ concerns: [two.id] }]);
+    expect(part.report().siteStates).toEqual({ revision: document.revision, exceptions: [] });
+    await serve(one, two);
+    host.sites.objections = ['nginx: [emerg] could not build map_hash'];
+    await serve(one, { ...two, state: 'paused', isClosed: true });
+    expect(part.report().siteStates).toEqual({
+      revision: document.revision,
+      exceptions: [{ id: two.id, message: expect.stringContaining('could not build map_hash') as string }],
+    });
+  });
+
   it('lets requests wait for a store that is failing over, but not for ever', async () => {
     await serve(one);
     stores.see('s1', 'Its server does not answer.', true);
@@ -634,7 +651,7 @@ describe(SitesPart.name, () => {
     for (const pid of pids) processes.outdated.add(pid);
     expect((await serve(one)).failures).toEqual([]);
     expect(processes.asked).toEqual(['nginx SIGQUIT', 'nginx-store-s1 SIGQUIT']);
-    expect([...processes.running.keys()]).toEqual(pids.map((pid) => pid + 2));
+    expect([...processes.running.keys()]).toEqual(pids.map((pid) => pid + pids.length));
   });
 
   it('fails its health page for good before a shutdown, and then stops nginx before PHP-FPM', async () => {
@@ -642,9 +659,14 @@ describe(SitesPart.name, () => {
     await part.drain();
     await serve(one, two);
     expect(host.sites.shared.get('/run/web/health/trouble')).toBe('this node is shutting down\n');
-    expect([host.sites.shared.has('/run/web/health/well'), processes.running.size]).toEqual([false, 3]);
+    expect([host.sites.shared.has('/run/web/health/well'), processes.running.size]).toEqual([false, 4]);
     await part.stopServers();
-    expect(processes.asked).toEqual(['nginx SIGQUIT', 'nginx-store-s1 SIGQUIT', 'php-launcher SIGQUIT']);
+    expect(processes.asked).toEqual([
+      'nginx SIGQUIT',
+      'nginx-store-s1 SIGQUIT',
+      `${CHECKER} SIGQUIT`,
+      'php-launcher SIGQUIT',
+    ]);
     expect(processes.running.size).toBe(0);
   });
 
@@ -686,6 +708,6 @@ describe(SitesPart.name, () => {
     await part.reconcile(document);
     await clock.sleep(5000);
     await part.reconcile(document);
-    expect([...processes.running.values()]).toEqual(['nginx', 'nginx-store-s1']);
+    expect([...processes.running.values()]).toEqual(['nginx', 'nginx-store-s1', CHECKER]);
   });
 });

@@ -1,4 +1,5 @@
 import { createHash } from 'node:crypto';
+import { rm } from 'node:fs/promises';
 import {
   CACHED_PAGES_NOTICE,
   type DocumentSections,
@@ -22,7 +23,7 @@ import { CertificateFiles } from '../https/certificate-files.js';
 import { freePorts } from './free-ports.js';
 import { HealthFile } from './health-file.js';
 import { ApacheSecrets } from './htaccess/apache-secrets.js';
-import { HtaccessWatch } from './htaccess/htaccess-watch.js';
+import { HtaccessReports } from './htaccess/htaccess-reports.js';
 import { ExternalDirectories } from './external-directories.js';
 import { OutgoingMail } from './sendmail/outgoing-mail.js';
 import { OldCopies } from './old-copies.js';
@@ -31,10 +32,11 @@ import { PhpPools, phpLogDirectoryOf } from './php/php-pools.js';
 import { findPhpProgram } from './php/php-versions.js';
 import { ResourceLimits } from './php/resource-limits.js';
 import { PhpSocketLinks } from './php-socket-links.js';
+import { ProcessEndings } from './process-endings.js';
 import { ProxyPorts } from './proxy-ports.js';
 import { PasswordFiles } from './requests/password-files.js';
 import { Sandboxes } from './sandbox/sandboxes.js';
-import { explainSiteFailure, listSiteFailures } from './site-failures.js';
+import { explainSiteFailure, explainUnreachedStates, listSiteFailures } from './site-failures.js';
 import { planSites, type PlannedStep, type SitePlan } from './site-plan.js';
 import type { SiteRecords } from './site-records.js';
 import { SiteReports } from './site-reports.js';
@@ -64,6 +66,8 @@ export interface SitesPartOptions {
    * format.
    */
   readonly ownCertificate: () => Promise<string>;
+  /** Returns the DNS servers that are asked about the host names in `.htaccess` files. */
+  readonly listNameServers: () => readonly string[];
   readonly clock: Clock;
   readonly log: Pick<Log, 'warn'>;
 }
@@ -104,11 +108,12 @@ export class SitesPart implements MachinePart {
   private readonly serving: SiteServing;
   private readonly outside: ExternalDirectories;
   private readonly oldCopies: OldCopies;
-  private readonly htaccess: HtaccessWatch;
+  private readonly htaccess: HtaccessReports;
   private readonly apacheSecrets: ApacheSecrets;
   private readonly mail: OutgoingMail;
   private readonly proxyPorts: ProxyPorts;
   private readonly pools: PhpPools;
+  private readonly endings: ProcessEndings;
   private readonly limits: ResourceLimits;
   /** Null while this node serves no sites. */
   private phpVersions: string[] | null = null;
@@ -116,6 +121,8 @@ export class SitesPart implements MachinePart {
   private listHash: string | undefined;
   private sections: DocumentSections = {};
   private last: LastCheck | null = null;
+  /** Why sites lack their states after the last full check, by their ids. Null if that check was aborted. */
+  private unreached: ReadonlyMap<string, string> | null = null;
   /** Whether an nginx or the PHP launcher was not running at the end of the last full check. */
   private wasServerMissing = false;
   private preparedAtMs = Number.NEGATIVE_INFINITY;
@@ -134,12 +141,13 @@ export class SitesPart implements MachinePart {
     );
     this.limits = new ResourceLimits(cgroups, port, phpLogDirectoryOf(places), clock);
     this.sandboxes = new Sandboxes({ ...options, cgroupFilesOf: (user) => this.cgroupFilesOf(user) });
-    const directory = new StateDirectory(places.state);
-    this.htaccess = new HtaccessWatch({ port, directory, www: places.www, clock, log: options.log });
+    this.htaccess = new HtaccessReports(port, places);
+    this.endings = new ProcessEndings(port, new StateDirectory(places.state), clock);
     this.apacheSecrets = new ApacheSecrets(port, places, options.ownCertificate);
     this.mail = new OutgoingMail(servers, port, places, clock);
     this.pools = new PhpPools(port, places, this.sandboxes);
-    this.serving = new SiteServing(servers, this.pools, new PhpSocketLinks(port, places.run), places, clock);
+    const links = new PhpSocketLinks(port, places.run);
+    this.serving = new SiteServing(servers, this.pools, links, places, clock, options.listNameServers);
     this.outside = new ExternalDirectories(port, options.storesFolder, options.log);
     this.proxyPorts = new ProxyPorts(port, places);
     this.oldCopies = new OldCopies(options);
@@ -152,7 +160,12 @@ export class SitesPart implements MachinePart {
   async load(): Promise<void> {
     await this.options.records.load();
     await this.options.servers.load();
-    await this.htaccess.load();
+    // Release 0.4 kept the translated `.htaccess` files there.
+    await rm(`${this.options.places.state}/htaccess.json`, { force: true });
+  }
+
+  listNginxPids(): Promise<number[]> {
+    return this.options.servers.listNginxPids();
   }
 
   isServing(): Promise<boolean> {
@@ -161,8 +174,7 @@ export class SitesPart implements MachinePart {
 
   /** Returns the site fields of the node's report. */
   report(): ReturnType<SiteReports['report']> & Pick<MachineReport, 'php'> {
-    const [versions, mailProblem] = [this.phpVersions, this.mail.describeProblem()];
-    const mail = mailProblem === null ? {} : { mailProblem };
+    const [versions, mail] = [this.phpVersions, this.mail.report()];
     return {
       ...this.reports.report(),
       ...(versions === null ? {} : { php: { versions, ...this.limits.report(), ...this.sandboxes.report(), ...mail } }),
@@ -180,7 +192,7 @@ export class SitesPart implements MachinePart {
   }
 
   /** Lists the lines of a site's `.htaccess` files that are not applied. */
-  examineHtaccess(siteId: string): ReturnType<HtaccessWatch['examine']> {
+  examineHtaccess(siteId: string): ReturnType<HtaccessReports['examine']> {
     return this.htaccess.examine(siteId);
   }
 
@@ -206,13 +218,18 @@ export class SitesPart implements MachinePart {
 
   /** Lets the open requests end, and stops the servers. The next reconciliation would start them again. */
   async stopServers(): Promise<void> {
-    this.htaccess.stop();
     await this.options.servers.end(LAST_REQUESTS_SECONDS);
   }
 
   async reconcile(document: MachineState | null): Promise<PartResult> {
     const sites = document?.sections?.sites;
-    if (sites === undefined) return this.leave();
+    if (document === null || sites === undefined) return this.leave();
+    const result = await this.reconcileSites(document, sites);
+    if (this.unreached !== null) this.reports.observeStates(document.revision, this.unreached);
+    return result;
+  }
+
+  private async reconcileSites(document: MachineState, sites: SitesSection): Promise<PartResult> {
     const { clock, servers } = this.options;
     await this.limits.sample();
     await this.mail.sample();
@@ -220,27 +237,27 @@ export class SitesPart implements MachinePart {
     const storage = this.troubles.observe(sites);
     const storageText = [describeTroubles(storage.troubles), ...storage.awaited, storage.wantsVisitors].join(' ');
     const htaccessRevision = this.htaccess.revision;
-    // A step counts as a repair of drift unless the aim has changed, and a new .htaccess file is no drift.
-    const aim = `${document?.epoch ?? 0} ${document?.revision ?? 0} ${htaccessRevision} ${storageText}`;
+    const aim = `${document.epoch} ${document.revision} ${storageText}`;
     const { last } = this;
     const patienceMs = last?.failures.length === 0 && !this.wasServerMissing ? CHECK_MS : RETRY_MS;
     const isSame =
       last?.sites === sites && last.storageText === storageText && last.htaccessRevision === htaccessRevision;
     if (isSame && clock.monotonicMs() - last.atMs < patienceMs) {
-      this.htaccess.searchInBackground();
+      this.htaccess.collectWarningsInBackground();
       const ended = await servers.watch();
       if (ended.length === 0)
         return { aim, steps: [], failures: [...last.failures, ...(await this.steps.applyPostponed())] };
     }
-    this.listHash = document?.listHashes?.[SERVED_SITES_PATH];
-    this.sections = document?.sections ?? {};
+    this.listHash = document.listHashes?.[SERVED_SITES_PATH];
+    this.sections = document.sections ?? {};
+    this.unreached = null;
     const steps: string[] = [];
     const failures = await this.applySites(sites, storage, steps).catch((error: unknown): Failure[] => {
       this.reports.observe(sites.served, () => messageOf(error), clock.now(), this.listHash);
       return [{ subject: 'sites', message: messageOf(error) }];
     });
     this.last = { sites, storageText, htaccessRevision, atMs: clock.monotonicMs(), failures };
-    this.htaccess.searchInBackground();
+    this.htaccess.collectWarningsInBackground();
     return { aim, steps, failures };
   }
 
@@ -286,9 +303,10 @@ export class SitesPart implements MachinePart {
     const certificateFaults = await this.certificates.sync(served, group, this.sections.webTools);
     await this.passwords.sync(served, group);
     const readable = reachable.filter(({ id, state }) => state === 'active' && !faults.has(id));
-    await this.htaccess.setSites(served, readable);
+    this.htaccess.setSites(readable);
     if (served.some(({ usesApache }) => usesApache === true)) await this.apacheSecrets.prepare();
     const limitFaults = await this.limits.apply(served);
+    const endFormerProcesses = await this.endings.begin(served);
     await this.sandboxes.apply(
       served.filter(({ id }) => !plan.faults.has(id)),
       programs,
@@ -303,7 +321,6 @@ export class SitesPart implements MachinePart {
       usesMailRelay: mailRelay !== undefined,
       hasPostfix: programs.hasPostfix,
       mailHostName: mailRelay?.ownHostName,
-      accessRulesOf: (id) => this.htaccess.rulesOf(id),
       phpProgramOf: (site) => findPhpProgram(programs, site),
       sandboxOf: (site) => this.sandboxes.describeForPhp(site),
       hasCertificate: (id) => this.certificates.has(id),
@@ -332,9 +349,11 @@ export class SitesPart implements MachinePart {
     const quiet = served.filter(({ id, state }) => state !== 'active' && !faults.has(id));
     const paused = quiet.filter(({ store, state }) => state === 'paused' && !troubles.has(store));
     const writing = new Map([
+      ...(await endFormerProcesses(this.sandboxes.isAvailable)),
       ...(await this.endWriters(quiet, this.usersWithout(served))),
       ...(await flushWrites(paused, this.options)),
     ]);
+    this.unreached = explainUnreachedStates(served, serving, writing);
     await this.steps.applyAll(plan.removals.filter(isAboutLinks), steps);
     const ready = served.filter(({ id, store }) => !faults.has(id) && !troubles.has(store));
     this.steps.postpone([
@@ -347,7 +366,13 @@ export class SitesPart implements MachinePart {
     const ofSites = new Map([...limitFaults, ...web.doubles, ...certificateFaults, ...writing, ...faults]);
     const problems = { serving, troubles, programs, faults: ofSites };
     const explain = (site: ServedSite): string | null => explainSiteFailure(site, problems);
-    this.reports.observe(served, explain, clock.now(), this.listHash, (site) => this.outside.findWarning(site));
+    this.reports.observe(
+      served,
+      explain,
+      clock.now(),
+      this.listHash,
+      (site) => this.outside.findWarning(site) ?? this.htaccess.findWarning(site),
+    );
     return [
       ...serving.failures,
       ...mailFailures,
@@ -399,7 +424,7 @@ export class SitesPart implements MachinePart {
     if (managed === null) return { aim: '', steps: [], failures: [] };
     const steps: string[] = ['stop nginx and PHP-FPM'];
     try {
-      await this.htaccess.setSites([], []);
+      this.htaccess.setSites([]);
       await servers.remove();
       await this.options.waitingRoom.keep([]);
       await this.endWriters([], [...this.made().values()]);

@@ -17,6 +17,7 @@ export function agentConfigIn(base: string, port: number): AgentConfig {
     queueFile: null,
     backup: { to: null, passwordFile: '/nonexistent/backup-password', sshKeyFile: null, atMinute: 150, keptDays: 30 },
     providersDir: '/etc/directorate/address-providers',
+    allowedChecksFile: join(base, 'allowed-checks'),
     importsDir: '/srv/imports',
     pairDir: '/nonexistent/pair',
     databasesDir: '/nonexistent/databases',

@@ -11,6 +11,8 @@ export interface PipedProgram {
   readonly args: readonly string[];
   /** Variables in addition to PATH and LC_ALL. Pass passwords here, because a process list shows arguments. */
   readonly environment?: Readonly<Record<string, string>>;
+  /** The working directory, `/` by default. It must not be on an NFS mount, where a hang would block the caller. */
+  readonly directory?: string;
   readonly input?: Readable;
   /** Consumes the program's entire output. */
   readonly output?: (from: Readable) => Promise<void>;
@@ -39,7 +41,7 @@ const EARLY_END = ['EPIPE', 'ERR_STREAM_PREMATURE_CLOSE'];
 export async function pipeProgram(command: PipedProgram): Promise<void> {
   const [program = '', ...args] = [...identity(), command.program, ...command.args];
   const child = spawn(program, args, {
-    cwd: '/',
+    cwd: command.directory ?? '/',
     env: { PATH: FIXED_PATH, LC_ALL: 'C', ...command.environment },
     stdio: ['pipe', 'pipe', 'pipe'],
   });

@@ -33,7 +33,11 @@ async function lacksHandler(pid: number, signal: NodeJS.Signals): Promise<boolea
   return !isInMask(status, 'SigCgt', signal) && !isBlockedForGood;
 }
 
-function isInMask(status: string, name: 'SigBlk' | 'SigCgt' | 'ShdPnd', signal: NodeJS.Signals): boolean {
+export function isInMask(
+  status: string,
+  name: 'SigBlk' | 'SigCgt' | 'SigIgn' | 'ShdPnd',
+  signal: NodeJS.Signals,
+): boolean {
   const [, mask = '0'] = new RegExp(`^${name}:\\s+([\\da-f]+)$`, 'm').exec(status) ?? [];
   return ((BigInt(`0x${mask}`) >> BigInt(constants.signals[signal] - 1)) & 1n) === 1n;
 }

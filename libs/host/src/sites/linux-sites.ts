@@ -15,6 +15,7 @@ import { hasSystemd } from '../systemd/system-state.js';
 import { findAlteredDirectories, findOpenCopies } from './directory-checks.js';
 import { readHtaccessFiles } from './htaccess-files.js';
 import { portHolders } from './port-holders.js';
+import { findProcessGeneration } from './process-generation.js';
 import { type CgroupPort, SiteCgroups } from './site-cgroups.js';
 import type { Accounts, OwnedDirectory, PortHolder, SitePort, UserProcess, WebPrograms } from './site-port.js';
 
@@ -215,6 +216,8 @@ export class LinuxSites implements SitePort {
   async killAllOf(uids: ReadonlySet<number>): Promise<void> {
     for (const { pid } of await this.processesOf(uids)) sendSignal(pid, 'SIGKILL');
   }
+
+  readonly findProcessGeneration = findProcessGeneration;
 
   async flush(store: string): Promise<void> {
     // On a local disk, every process sees a write immediately.

@@ -147,6 +147,20 @@ export class FakeSites implements SitePort {
     return this.did(`kill ${[...uids].join(' ')}`);
   }
 
+  async findProcessGeneration(uids: ReadonlySet<number>): ReturnType<SitePort['findProcessGeneration']> {
+    const members = await this.processesOf(uids);
+    const listLiving = (): UserProcess[] => members.filter((member) => this.running.includes(member));
+    const end = (ended: readonly UserProcess[]): void => {
+      this.running = this.running.filter((one) => !ended.includes(one));
+    };
+    return {
+      letPhpEnd: () => end(members.filter(({ isPhp }) => isPhp)),
+      hasPhp: () => listLiving().some(({ isPhp }) => isPhp),
+      kill: () => end(members),
+      listLivingUids: () => new Set(listLiving().map(({ uid }) => uid)),
+    };
+  }
+
   flush(store: string): Promise<void> {
     return this.did(`flush ${store}`);
   }

@@ -135,7 +135,7 @@ export function addNodes(program: Command, sessionOf: SessionOf): void {
     .option('--maintenance <state>', '"on" stops new connections to the node, "off" allows them again')
     .option(
       '--confirm <name>',
-      'the node name; required if the cluster would lose its last director, or cannot spare the node for maintenance',
+      'the node name; required if the cluster would lose its last director or waiting mail, or cannot spare the node for maintenance',
     )
     .action(async (name: string, options: UpdateOptions, command: Command) => {
       const session = sessionOf(command);
@@ -155,7 +155,10 @@ export function addNodes(program: Command, sessionOf: SessionOf): void {
     .description("drain a node, remove it from the cluster and undo the cluster's changes on it")
     .option('--force', 'for a dead node: do not wait for the node or its connections')
     .option('--drain-seconds <seconds>', 'how long to wait for connections to end', wholeNumber)
-    .option('--confirm <name>', 'the node name; required if a service or the cluster would lose its last server')
+    .option(
+      '--confirm <name>',
+      'the node name; required if a service or the cluster would lose its last server, or mail still waits on the node',
+    )
     .action(async (name: string, options: RemoveOptions, command: Command) => {
       const session = sessionOf(command);
       const { body, etag } = await nodeOf(session, name);

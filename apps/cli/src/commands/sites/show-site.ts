@@ -17,9 +17,12 @@ export async function showSite(session: Session, site: Site): Promise<void> {
   }
   const { name, spec, status } = site;
   const { pageCache, backup } = status;
+  // During a rolling upgrade, the active manager can still have release 0.4, which does not send this field.
+  const { unprovenDomains = [] } = status as Partial<Site['status']>;
   const rows: Row[] = [
     ['Site', name],
     ['Domains', spec.domains.map((domain) => domainToUnicode(domain) || domain)],
+    ['Unproven', unprovenDomains.map((domain) => domainToUnicode(domain) || domain)],
     ['Description', spec.description],
     ['Account', spec.account],
     ...listStates(site),

@@ -12,6 +12,7 @@ import type { Session } from '../../session.js';
 import { readText } from '../../text-file.js';
 import { addSiteWithExtras, type WordpressOptions } from './add-with-extras.js';
 import { addCronJobs } from './cron/cron-jobs.js';
+import { addDomainOwnership } from './domain-ownership.js';
 import { siteOf, sitesPage, type SiteState } from './lookup/find-site.js';
 import { addHtaccess } from './htaccess/htaccess.js';
 import { addHttps } from '../https/https.js';
@@ -184,6 +185,8 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
       const answer = await session.api.POST('/api/v1/sites/{id}/purge', { params, body: { confirm } });
       await reportChange(session, unwrap(answer).body, options);
     });
+
+  addDomainOwnership(noun, sessionOf);
 
   noun.commandsGroup('Content and access:');
   addWordpress(noun, sessionOf, prompt);

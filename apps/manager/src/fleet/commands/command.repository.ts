@@ -181,6 +181,7 @@ export class CommandRepository {
        UNION ALL SELECT 1 FROM site_move WHERE operation_id = $1
        UNION ALL SELECT 1 FROM writer_role_order WHERE move->>'operationId' = $1
        UNION ALL SELECT 1 FROM site_roll_operation WHERE operation_id = $1
+       UNION ALL SELECT 1 FROM site_restore WHERE operation_id = $1
        UNION ALL SELECT 1 FROM site_replacement WHERE operation_id = $1`,
       [operationId],
     );

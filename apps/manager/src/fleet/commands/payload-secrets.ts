@@ -1,6 +1,8 @@
 import {
+  type BackupCredentials,
   type CommandPayload,
   type CommandType,
+  type CredentialChange,
   type DestinationTest,
   type MachineState,
   mapSharedLists,
@@ -36,7 +38,16 @@ const PASSWORD_FIELDS: Partial<Record<CommandType, readonly string[]>> = {
 };
 
 function mapPasswords(type: CommandType, payload: object, replace: (encrypted: string) => string | null): object {
-  if (type === 'backup.test') return inBackupDestination(payload as DestinationTest, (text) => replace(text) ?? '');
+  const inCredentials = (one: BackupCredentials): object => inBackupDestination(one, (text) => replace(text) ?? '');
+  if (type === 'backup.test') {
+    const test = payload as DestinationTest;
+    const formerPasswords = test.formerPasswords?.map((text) => replace(text) ?? '');
+    return { ...inCredentials(test), ...(formerPasswords && { formerPasswords }) };
+  }
+  if (type === 'backup.change-credentials') {
+    const { old, next } = payload as CredentialChange;
+    return { ...payload, old: inCredentials(old), next: inCredentials(next) };
+  }
   return (PASSWORD_FIELDS[type] ?? []).reduce(
     (mapped, field) => ({ ...mapped, [field]: replace(String(Reflect.get(payload, field))) }),
     payload,

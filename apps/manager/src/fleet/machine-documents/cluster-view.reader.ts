@@ -156,6 +156,7 @@ const viewOf = ({ id, name, roles, addresses, agentPort, isInMaintenance, facts 
   addresses,
   agentPort,
   isInMaintenance,
+  agentVersion: facts?.agentVersion,
   messages: messagesVersionOf(facts?.agentVersion),
   sections: facts?.sections ?? [],
   networkPaths: facts?.networkPaths,

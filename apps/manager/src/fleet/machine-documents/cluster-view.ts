@@ -17,6 +17,7 @@ export interface ViewedMachine {
   readonly roles: readonly MachineRole[];
   readonly addresses: readonly NetworkAddress[];
   readonly agentPort: number;
+  readonly agentVersion?: string | undefined;
   /** The protocol version that the node's agent understands. */
   readonly messages: number;
   /** The configuration document sections that the node's agent supports. Undefined means none. */

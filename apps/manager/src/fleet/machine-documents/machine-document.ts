@@ -139,6 +139,7 @@ export function buildMachineState(
   const document: MachineState = {
     version: 1,
     ...(machine.messages >= 2 ? { messages: MESSAGES_VERSION } : {}),
+    ...(machine.messages >= 5 && machine.agentVersion !== undefined ? { agentVersion: machine.agentVersion } : {}),
     clusterId: view.clusterId,
     machineId: machine.id,
     name: machine.name,

@@ -101,12 +101,16 @@ export class MachineStateRepository {
     return new Map(rows.map(({ id, revision }) => [id, Math.max(revision ?? 0, used.get(id) ?? 0)]));
   }
 
-  /** Remembers a node's last revision. Call this before the node and its configuration documents are deleted. */
+  /**
+   * Remembers a node and its last revision. Call this before the node and its configuration documents are deleted. A node
+   * without a document is remembered too, because it may have a certificate.
+   */
   async retire(tx: EntityManager, machineId: string): Promise<void> {
     await tx.query(
       `INSERT INTO retired_machine (machine_id, state_revision)
-       SELECT machine_id, max(revision) FROM machine_state WHERE machine_id = $1 GROUP BY machine_id
-       ON CONFLICT (machine_id) DO UPDATE SET state_revision = excluded.state_revision`,
+       SELECT $1::char(26), coalesce(max(revision), 0) FROM machine_state WHERE machine_id = $1
+       ON CONFLICT (machine_id) DO UPDATE
+         SET state_revision = greatest(retired_machine.state_revision, excluded.state_revision)`,
       [machineId],
     );
   }

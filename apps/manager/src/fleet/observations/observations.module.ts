@@ -19,6 +19,7 @@ import { ReportNews } from './report-news.js';
 import { ReportPreview } from './reports/report-preview.js';
 import { ReportReader } from './reports/report-reader.js';
 import { ReportedAlarmsWatch } from './watch/reported-alarms-watch.js';
+import { LaggingNodes } from './watch/lagging-nodes.js';
 import { SilentMachines } from './watch/silent-machines.js';
 import { SinceTracker } from './watch/since-tracker.js';
 import { StateJudge } from './watch/state-judge.js';
@@ -51,6 +52,7 @@ import { StatusWatch } from './watch/status-watch.js';
     StateJudge,
     StatusWatch,
     SilentMachines,
+    LaggingNodes,
     ReportedAlarmsWatch,
   ],
   exports: [

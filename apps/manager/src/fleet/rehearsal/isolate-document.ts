@@ -12,6 +12,7 @@ const RULES: { readonly [Name in keyof Sections]: Rule<Sections[Name]> } = {
   rehearsal: keep,
   overlay: drop,
   firewall: keep,
+  removedNodes: keep,
   stores: (stores) => stores.filter(({ floatingAddress }) => floatingAddress === undefined),
   storeReplica: drop,
   mounts: (mounts) => mounts.filter(({ source }) => source.kind === 'own'),
@@ -23,7 +24,7 @@ const RULES: { readonly [Name in keyof Sections]: Rule<Sections[Name]> } = {
   sites: ({ served }) => ({
     served: served.filter(({ isOutside }) => isOutside !== true).map(({ cronJobs: _cronJobs, ...site }) => site),
   }),
-  clusterPorts: ({ ports }, ownAddresses) => ({ ports, addresses: [...ownAddresses] }),
+  clusterPorts: (section, ownAddresses) => ({ ...section, addresses: [...ownAddresses] }),
   nat: drop,
   trustedProxies: keep,
   webTools: drop,

@@ -11,8 +11,8 @@ const CLIENTS = [
 
 /** Why each file that can open a connection does no harm in a rehearsal. */
 const REASONS = {
-  'access/directory/ldap-connection.ts': 'only checks logins',
-  'access/provider/https-fetch.ts': 'only checks logins',
+  'access/directory/ldap-connection.ts': 'only checks logins and reads users',
+  'access/provider/https-fetch.ts': 'only checks logins, because SourceChecks then uses no refresh token',
   'dns/dns-zones.service.ts': 'only asks DNS',
   'fleet/certificates/node-calls.ts': 'calls only members, and a recovery removes the original ones',
   'fleet/certificates/shown-certificate.ts': "calls only the manager's own Redis",
@@ -23,7 +23,6 @@ const REASONS = {
   'https/order-placement.ts': 'is used only by CertificateQueue, which pauses',
   'https/renewal-plans.ts': 'is used only by CertificateQueue, which pauses',
   'mail/delivery/mail-resolver.ts': 'only asks DNS',
-  'mail/objects/domain-proof.ts': 'only asks DNS',
   'monitoring/notification/courier.ts': 'refuses',
   'monitoring/webhooks/delivery-attempt.ts': 'refuses',
   'nodes/following/endpoint-calls.ts': 'pauses',
@@ -32,6 +31,7 @@ const REASONS = {
   'site-imports/compare/comparison-network.ts': 'is used only by SiteComparisons, which refuses',
   'site-imports/compare/pages/fetch-resource.ts': 'is used only by SiteComparisons, which refuses',
   'site-imports/compare/probe-server.ts': 'is used only by SiteComparisons, which refuses',
+  'sites/core/public-records.ts': 'only asks DNS',
   'sites/proofs/site-proofs.service.ts': 'refuses',
   'sites/proxies/list-downloads.ts': 'only reads published lists',
 };

@@ -6,6 +6,7 @@ import type { CommandType } from '#libs/contracts';
  */
 export const OUTWARD_COMMANDS: Partial<Record<CommandType, string>> = {
   'account.fetch': 'contact the servers that accounts are imported from',
+  'backup.change-credentials': 'change the credentials of the backups',
   'backup.create': 'make backups',
   'backup.run': 'make backups',
   'backup.test': 'write to a backup destination',

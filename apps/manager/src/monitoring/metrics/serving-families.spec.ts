@@ -26,5 +26,7 @@ it('exports the servers that each node runs, and the last time that a site reach
     'directorate_name_server_up{node="c"} 1',
     'directorate_outgoing_mail_failing{node="a"} 0',
     'directorate_outgoing_mail_failing{node="b"} 1',
+    'directorate_outgoing_mail_waiting{node="a"} 0',
+    'directorate_outgoing_mail_waiting{node="b"} 0',
   ]);
 });

@@ -82,4 +82,9 @@ export const serverFamilies = (reports: readonly Reported[]): Family[] => [
     "Whether the app server fails to pass on its sites' mail.",
     reports.map(({ node, php }) => [{ node }, php ? Number(php.mailProblem !== undefined) : null]),
   ),
+  gauge(
+    'outgoing_mail_waiting',
+    "The sites' messages that wait in the app server's spool.",
+    reports.map(({ node, php }) => [{ node }, php ? (php.waitingMails ?? 0) : null]),
+  ),
 ];

@@ -52,6 +52,7 @@ import { MachineMemory } from '../removal/machine-memory.js';
 import { RemovalImpact } from '../removal/removal-impact.js';
 import { RemovalStart } from '../removal/removal-start.js';
 import { RemoveNodeTask } from '../removal/remove-node.task.js';
+import { RevokedNodes } from '../removal/revoked-nodes.js';
 import { TakeOut } from '../removal/take-out.js';
 import { JoinRequestUpkeep } from '../requests/join-request-upkeep.js';
 import { JoinRequestRepository } from '../requests/join-request.repository.js';
@@ -78,7 +79,16 @@ const JOIN = [
   NodeTestRepository,
 ];
 const REQUESTS = [JoinRequestRepository, JoinRequestUpkeep, JoinRequestsService, InstallSources, NodePackages];
-const REMOVAL = [EmptyNode, ForgetMachine, LeaveRequests, MachineMemory, RemovalImpact, RemovalStart, TakeOut];
+const REMOVAL = [
+  EmptyNode,
+  ForgetMachine,
+  LeaveRequests,
+  MachineMemory,
+  RemovalImpact,
+  RemovalStart,
+  RevokedNodes,
+  TakeOut,
+];
 const HANDLERS = [AddNodeTask, RemoveNodeTask, TestNodeTask];
 const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
 

@@ -49,8 +49,7 @@ export class NodesService {
         const before = existing(await this.machines.lock(tx, id), id);
         assertMatches(precondition, before.revision);
         const roles = input.spec?.roles ?? before.roles;
-        const losesDirector = before.roles.includes('director') && !roles.includes('director');
-        if (losesDirector) await this.impact.assertDirectorRemains(tx, before, confirm);
+        await this.impact.assertRolesConfirmed(tx, before, roles, confirm);
         const getsDirector = !before.roles.includes('director') && roles.includes('director');
         const entersMaintenance = input.spec?.maintenance === true && !before.isInMaintenance;
         const hints = [

@@ -24,6 +24,7 @@ export const WATCHED_TABLES = [
   'rolling_run',
   'service_domain',
   'site_move',
+  'site_restore',
   'sms_monitor',
   'store',
   'trusted_proxy',

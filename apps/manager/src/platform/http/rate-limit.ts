@@ -69,7 +69,7 @@ export function limitRate(fastify: FastifyInstance, requestsPerMinute: number, n
       done();
       return;
     }
-    const isStranger = request.actor === undefined && request.routeOptions.url !== DATABASE_SESSIONS;
+    const isStranger = request.actor === undefined && request.routeOptions.url?.startsWith(DATABASE_SESSIONS) !== true;
     const allowance = (isStranger ? strangers : windows).countRequest(keyOf(request), now());
     const { actor, method } = request;
     const refusal =

@@ -15,6 +15,7 @@ export const inWebTools = ({ adminer, webmail }: WebToolsSection, replace: Repla
     webmail: {
       ...inTool(webmail, replace),
       database: { ...webmail.database, password: replace(webmail.database.password) },
+      ...(webmail.sitesPassword !== undefined && { sitesPassword: replace(webmail.sitesPassword) }),
     },
   }),
 });

@@ -15,6 +15,8 @@ export const ALARM_CODES = [
   'invalid-reports',
   'maintenance-overdue',
   'manager-backup',
+  'backup-credentials',
+  'backup-passphrase',
   'node-state',
   'bond-degraded',
   'overlay-link',

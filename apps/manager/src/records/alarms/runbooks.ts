@@ -177,6 +177,22 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       'Try again: directorate backups run --wait',
     ],
   },
+  'backup-credentials': {
+    meaning: 'A node that knew the credentials of the backups was removed, and they could not all be replaced.',
+    effect: 'Whoever has that host or its disk can read or delete the backups.',
+    steps: [
+      'Do what the alarm says, such as adding an SSH key at the destination or replacing the S3 key.',
+      'Download the recovery kit again: directorate backups kit FILE',
+    ],
+  },
+  'backup-passphrase': {
+    meaning: "The copies of the manager's backups are encrypted with a passphrase that the manager has generated.",
+    effect: 'If this host is lost, its copies can be restored only with that passphrase.',
+    steps: [
+      'Store the passphrase from the file that the alarm names outside this host.',
+      'Set DIRECTORATE_BACKUP_PASSPHRASE_FILE to that file in /etc/directorate/manager.env, and restart the manager.',
+    ],
+  },
   'node-state': {
     meaning: 'A node has stopped reporting to the manager, or has not applied its configuration.',
     effect:

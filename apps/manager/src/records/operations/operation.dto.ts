@@ -1,4 +1,4 @@
-import { ApiProperty } from '@nestjs/swagger';
+import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, Matches } from 'class-validator';
 import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { ObjectView } from '../../platform/http/bodies/object.dto.js';
@@ -60,6 +60,14 @@ export class FailureView {
   hint!: string | null;
 }
 
+export class LaggingNodeView {
+  name!: string;
+
+  /** Null while the node has not answered. Otherwise why it could not apply the change. */
+  @ApiProperty({ type: String, nullable: true })
+  failure!: string | null;
+}
+
 /** A long-running task with its progress and outcome. */
 export class OperationView extends ObjectView {
   @ApiProperty({ example: 'virtual-service.create' })
@@ -102,6 +110,13 @@ export class OperationView extends ObjectView {
     example: 'node-4 has not reported since 14:02; it will get this change when it reconnects.',
   })
   warning!: string | null;
+
+  /**
+   * The nodes that lack the change although the operation succeeded, and that clients may still reach. Only
+   * `GET /operations/{id}` has this field, and only with a warning. It changes without a new revision.
+   */
+  @ApiPropertyOptional({ type: [LaggingNodeView] })
+  laggingNodes?: LaggingNodeView[];
 
   finishedAt!: Date | null;
 }

@@ -47,7 +47,8 @@ export class OperationsController {
     const operation = await this.operations.get(id);
     assertMayFollow(actor, operation);
     void reply.header('etag', etagOf(operation.revision));
-    return toOperationView(operation);
+    if (operation.warning === null) return toOperationView(operation);
+    return Object.assign(toOperationView(operation), { laggingNodes: await this.operations.listLaggingNodes(id) });
   }
 
   /**

@@ -12,6 +12,7 @@ import {
   type Operation,
   type OperationFailure,
   type StepState,
+  type LaggingNode,
 } from './operation.js';
 import { OperationRepository } from './operation.repository.js';
 
@@ -24,6 +25,9 @@ const POLL_MS = 500;
  */
 @Injectable()
 export class OperationsService {
+  /** The module that observes the nodes replaces this at startup. */
+  listLaggingNodes: (operationId: string) => Promise<LaggingNode[]> = () => Promise.resolve([]);
+
   constructor(
     private readonly operations: OperationRepository,
     private readonly transactor: Transactor,

@@ -44,7 +44,15 @@ export async function placeInAccounts(
       : await requireOwnAccount(tx, actor, named);
     const planned = { ...DEFAULT_PHP_COLUMNS, limits: followPlan({}, undefined, account?.plan?.spec) };
     const quotaBytes = account === null ? (spec.quotaBytes ?? 0) : await chooseQuota(account, spec.quotaBytes);
-    const usual = { name: 'a new site', quotaBytes, quotaFiles: 0, virtualIp: '', allowsShell: false, ...planned };
+    const usual = {
+      name: 'a new site',
+      quotaBytes,
+      quotaFiles: 0,
+      virtualIp: '',
+      allowsShell: false,
+      allowsDirectSmtp: false,
+      ...planned,
+    };
     assertNoSharedSettings(actor, usual, spec);
     if (!isOperator && spec.store !== undefined)
       throw new DomainError('forbidden', 'Only an operator can choose the store of a site.', ASK_AN_OPERATOR);

@@ -23,7 +23,9 @@ import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { readServiceDomains } from '../../https/model/service-certificates.js';
 import { DEFAULT_FIRST } from '../../storage/stores/store-views.js';
 import { checkedPair } from './certificate.js';
-import { assertMayAddDomains } from './granted-domains.js';
+import type { DomainClaim } from './domain-claim.js';
+import { admitDomains } from './granted-domains.js';
+import { keepOrigins } from './held-domains.js';
 import { placeInAccounts } from './site-accounts.js';
 import { publicSuffixes } from './public-suffixes.js';
 import { DEFAULT_PHP_COLUMNS, mergePhpSpec } from '../php/php-spec.js';
@@ -35,6 +37,11 @@ const SITES_MAX = 10_000;
 
 type Certified = Pick<SiteEntity, 'certificate' | 'certificateKey' | 'redirectsToHttps'>;
 const PLAIN: Certified = { certificate: null, certificateKey: null, redirectsToHttps: false };
+
+interface RefusalWording {
+  readonly hidesOwner: boolean;
+  readonly hint?: string | undefined;
+}
 
 /** Validates and inserts sites, with the same number of queries for any number of sites. */
 @Injectable()
@@ -50,6 +57,7 @@ export class SiteRows {
     actor: Actor,
     inputs: readonly CreateSite[],
     at: (index: number) => string,
+    claim: DomainClaim,
     id?: string,
   ): Promise<SiteEntity[]> {
     const faults: FieldFault[] = [];
@@ -59,8 +67,11 @@ export class SiteRows {
     const specs = inputs.map(({ spec }) => spec);
     const accountColumns = await placeInAccounts(tx, actor, specs, at);
     const hidesOwner = !actor.scopes.has('sites:write');
-    await this.assertFree(tx, domains.flat(), null, (domain) => placeOf(domain, domains, at), { hidesOwner });
-    await assertMayAddDomains(tx, actor, domains.flat());
+    await this.assertFree(tx, domains.flat(), null, (domain) => placeOf(domain, domains, at), {
+      hidesOwner,
+      hint: claim.hint,
+    });
+    const unprovenDomains = await admitDomains(tx, actor, domains.flat(), claim);
     const names = await namesFor(tx, inputs, domains, at);
     const stores = await storesOf(tx, inputs, at);
     const virtualIps = await virtualIpsOf(tx, inputs, at);
@@ -80,6 +91,7 @@ export class SiteRows {
           tags: tags ?? [],
           description: spec.description ?? '',
           domains: own,
+          unprovenDomains: keepOrigins({ unprovenDomains }, own),
           uid: uids[index] ?? 0,
           storeId: stores[index] ?? '',
           virtualIp: virtualIps[index] ?? '',
@@ -94,7 +106,9 @@ export class SiteRows {
           formerStore: null,
           pagesPurgedAt: null,
           phpRestartedAt: null,
+          processesEndedAt: null,
           allowsShell: spec.allowsShell ?? false,
+          allowsDirectSmtp: spec.allowsDirectSmtp ?? false,
           ...certified,
           automaticHttps: spec.automaticHttps ?? 'enabled',
           ...accountColumns[index],
@@ -123,7 +137,7 @@ export class SiteRows {
     site: SiteEntity,
     texts: readonly string[],
     at: string,
-    options: { readonly hidesOwner: boolean },
+    options: RefusalWording,
   ): Promise<string[]> {
     const faults: FieldFault[] = [];
     const domains = domainsOf(texts, at, faults, site.domains);
@@ -139,7 +153,7 @@ export class SiteRows {
     domains: readonly string[],
     siteId: string | null,
     at: (domain: string) => string,
-    { hidesOwner = false } = {},
+    { hidesOwner, hint }: RefusalWording,
   ): Promise<void> {
     await assertNoServiceDomain(tx, domains, at);
     const taken = await rowsOf<{ domain: string; name: string }>(
@@ -158,7 +172,7 @@ export class SiteRows {
         pointer: at(domain),
         message: `has ${shownDomain(domain)}, which belongs to ${owner(name)}`,
       })),
-      hint: `Remove the domain from ${hidesOwner ? 'that site' : first.name} first, or choose another domain.`,
+      hint: hint ?? `Remove the domain from ${hidesOwner ? 'that site' : first.name} first, or choose another domain.`,
     });
   }
 

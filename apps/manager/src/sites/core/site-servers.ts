@@ -27,7 +27,10 @@ export class SiteServers {
     const reporting = await this.reports.addSiteIds(this.reports.readFor(machines));
     const { nodes, reason } = new ServedSites(reporting).readCondition(site);
     if (nodes.some(({ state }) => state === 'paused'))
-      throw new DomainError('conflict', `The site ${site.name} is paused while its files are moved or recovered.`);
+      throw new DomainError(
+        'conflict',
+        `The site ${site.name} is paused while its files are moved, restored or recovered.`,
+      );
     const serving = reporting.filter(({ id }) => nodes.some((node) => node.nodeId === id && node.state === 'serving'));
     if (serving.length === 0) throw new DomainError('conflict', `No app server can ${task}. ${reason}`);
     const able = serving.filter(({ report }) => messagesVersionOf(report?.agentVersion) >= SANDBOXES_SINCE);

@@ -27,6 +27,7 @@ import { SiteHistory } from './site-history.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 import { AddressPairs } from './address-pairs.js';
 import { readSiteNodeAddresses } from './site-addresses.js';
+import { proofOf } from './public-records.js';
 import { SiteAvailabilities } from './site-availabilities.js';
 
 /** Builds the API views of sites, with the same number of queries for any number of sites. */
@@ -144,6 +145,7 @@ export class SiteViews {
           usesPageCache: site.usesPageCache,
           cachesLinks: site.cachesLinks,
           allowsShell: site.allowsShell,
+          allowsDirectSmtp: site.allowsDirectSmtp,
           certificate:
             certificate === null
               ? null
@@ -154,6 +156,8 @@ export class SiteViews {
           state: condition.state,
           reason: condition.reason,
           availability: judgeAvailability(site),
+          unprovenDomains: domains.filter((domain) => Object.hasOwn(site.unprovenDomains, domain)),
+          domainProof: proofOf({ accountId: site.accountId, siteId: id }),
           addresses: book.listPair(virtualIp),
           publicAddresses: book.listPublished(virtualIp),
           nodes: [...condition.nodes],

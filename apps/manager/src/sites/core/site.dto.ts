@@ -176,6 +176,15 @@ export class SiteSettings {
   @IsBoolean()
   allowsShell?: boolean;
 
+  /**
+   * If true, the site's connections to port 25 are not redirected to the cluster's mail, so its mail limit and the rules
+   * for senders do not apply to them. Changing it needs a role with sites:write.
+   */
+  @ApiPropertyOptional({ default: false })
+  @Optional()
+  @IsBoolean()
+  allowsDirectSmtp?: boolean;
+
   /** An uploaded TLS certificate, which takes precedence over `automaticHttps`. */
   @ApiPropertyOptional({ type: SiteCertificateSpec, nullable: true, default: null })
   @Nullable()
@@ -265,6 +274,14 @@ export class PatchSite {
   spec?: SiteSpecPatch;
 }
 
+export class NamedDomain {
+  /** A domain, in any common form. */
+  @ApiProperty({ example: 'shop.example', maxLength: 2000 })
+  @IsString()
+  @MaxLength(2000)
+  domain!: string;
+}
+
 export class PurgeSite {
   /** The name of the site, as confirmation that its files are to be deleted permanently. */
   @ApiProperty({ example: 'shop' })
@@ -327,6 +344,8 @@ export class SiteSpecView {
   cachesLinks!: boolean;
 
   allowsShell!: boolean;
+
+  allowsDirectSmtp!: boolean;
 
   @ApiProperty({ type: SiteCertificateView, nullable: true })
   certificate!: SiteCertificateView | null;
@@ -404,6 +423,12 @@ export class SiteStatusView {
   state!: ObservedState;
 
   reason!: string;
+
+  /** The domains that neither a TXT record nor an operator has confirmed. They are served like the others. */
+  unprovenDomains!: string[];
+
+  /** The value of the TXT record at `_directorate.DOMAIN` that proves a domain. */
+  domainProof!: string;
 
   /** The site's virtual IP, and the address that is paired with it. */
   @ApiProperty({ type: [String], example: ['10.0.0.80', '2001:db8::80'] })

@@ -10,7 +10,13 @@ export const siteKind = (sites: SitesService): ConfigurationKind => ({
   // Only operators can undo and restore revisions. If an undo or restore suspends a site again, the suspension
   // therefore counts as an operator's, and a grant holder cannot lift it.
   unset: 'stopped_by_grant = false',
-  unrecorded: ['stopped_by_grant', 'domains_around_at_deletion', 'pages_purged_at', 'php_restarted_at'],
+  unrecorded: [
+    'stopped_by_grant',
+    'domains_around_at_deletion',
+    'pages_purged_at',
+    'php_restarted_at',
+    'processes_ended_at',
+  ],
   unrestored: ['former_store'],
   machineColumn: null,
   edits: editsOf(sites, CreateSite, PatchSite),

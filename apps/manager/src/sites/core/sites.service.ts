@@ -5,11 +5,14 @@ import { DomainError } from '#libs/errors';
 import { kindOf } from '#libs/kinds';
 import { readDomain, servedNames, shownDomain } from '#libs/sites';
 import type { EntityManager } from 'typeorm';
+import { findAccount } from '../../accounts/model/account.js';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { ConfigurationKinds } from '../../changes/kinds/configuration-kinds.js';
 import { assertUnreferenced } from '../../changes/kinds/field-references.js';
 import type { Actor } from '../../platform/actor/actor.js';
+import { findOwnAccountId } from '../../platform/actor/customers.js';
+import { groupBy } from '../../platform/common/group-by.js';
 import { Clock } from '../../platform/config/clock.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { readEntities } from '../../platform/database/prepared.js';
@@ -33,7 +36,10 @@ import {
   assertOnlyLabelsChanged,
   changeState,
 } from './granted-change.js';
-import { assertMayAddDomains, assertMayRestoreDomains, listDomainsAround } from './granted-domains.js';
+import { DomainClaim } from './domain-claim.js';
+import { admitDomains, assertMayRestoreDomains, listDomainsAround } from './granted-domains.js';
+import { keepOrigins } from './held-domains.js';
+import { assertMayReviveMailDomains } from './mail-domain-proof.js';
 import { assertNoNestedMailDomain } from '../../mail/model/nested-mail-domains.js';
 import { applyAccount, applyAccountState } from './site-accounts.js';
 import { assertQuotaFits } from './quota.js';
@@ -111,6 +117,7 @@ function audited(site: SiteEntity): object {
     usesPageCache: site.usesPageCache,
     cachesLinks: site.cachesLinks,
     allowsShell: site.allowsShell,
+    allowsDirectSmtp: site.allowsDirectSmtp,
     certificate: site.certificate,
     certificateKey: mark(site.certificateKey),
     redirectsToHttps: site.redirectsToHttps,
@@ -164,8 +171,8 @@ export class SitesService {
     return this.changes.apply(this.creation(actor, input, terms));
   }
 
-  /** Builds the change that creates a site. `id` is the id to give it. */
-  creation(actor: Actor, input: CreateSite, terms: ChangeTerms, id?: string): Change<AdvisedSite> {
+  /** Builds the change that creates a site. `id` is the id to give it. A sale brings its own claim to the domains. */
+  creation(actor: Actor, input: CreateSite, terms: ChangeTerms, id?: string, sale?: DomainClaim): Change<AdvisedSite> {
     return {
       actor,
       ...terms,
@@ -173,7 +180,7 @@ export class SitesService {
       // The domain is normalized for the title, because users often paste a whole URL.
       title: `Create the site ${shownDomain(asciiOf(input.spec.domains[0] ?? ''))}`.slice(0, 200),
       work: async (tx) => {
-        const { sites, advice } = await this.add(tx, actor, terms, [input], () => '', id);
+        const { sites, advice } = await this.add(tx, actor, terms, [input], () => '', id, sale);
         const [site] = sites;
         if (site === undefined) throw new Error('A validated site was not created');
         return { subject: subjectOf(site), before: null, after: audited(site), object: advised(site, advice) };
@@ -214,20 +221,24 @@ export class SitesService {
     precondition: Precondition,
     terms: ChangeTerms,
   ): Change<AdvisedSite> {
-    return this.change(
-      actor,
-      id,
-      precondition,
-      terms,
-      { action: 'site.update', title: 'Change a site' },
-      async (tx, site) => {
+    const named = { action: 'site.update', title: 'Change a site' };
+    const work: Change<AdvisedSite>['work'] = async (tx) => {
+      const present = await this.get(id, tx);
+      const { accountId, domains } = present;
+      const added = readDomains(input.spec?.domains ?? []).filter((domain) => !domains.includes(domain));
+      if (claimKindOf(actor) === 'owner') await assertMayReviveMailDomains(tx, present, added);
+      const claim = await DomainClaim.examine(tx, { kind: claimKindOf(actor), accountId, siteId: id }, added);
+      const change = this.change(actor, id, precondition, terms, named, async (_tx, site) => {
         if (site.state === 'archived') throw archived(site, 'Restore it first.');
         site.tags = input.tags ?? site.tags;
         const before = structuredClone(site);
-        await this.applySpec(tx, actor, site, input.spec ?? {});
+        await claim.enforce(tx, () => '/spec/domains');
+        await this.applySpec(tx, actor, site, input.spec ?? {}, claim);
         assertOnlyLabelsChanged(actor, before, site);
-      },
-    );
+      });
+      return change.work(tx);
+    };
+    return { actor, ...terms, ...named, work };
   }
 
   /** Stops serving a site and archives its files. */
@@ -260,7 +271,7 @@ export class SitesService {
     );
   }
 
-  /** Permanently deletes the files and databases of an archived site. */
+  /** Permanently deletes the files, databases and webmail contacts of an archived site. */
   purge(actor: Actor, id: string, confirm: string, terms: ChangeTerms): Promise<ChangeResult<AdvisedSite>> {
     return this.changes.apply({
       actor,
@@ -279,6 +290,10 @@ export class SitesService {
           });
         }
         await assertUnreferenced(tx, this.kinds, kindOf('site'), site);
+        await tx.query(
+          'INSERT INTO webmail_erasure (site_id) SELECT site_id FROM mailbox_address WHERE site_id = $1 LIMIT 1',
+          [id],
+        );
         await tx.delete(SiteEntity, { id });
         await tx.query('UPDATE site_identity SET purged_at = now() WHERE name = $1', [site.name]);
         await tx.query(`UPDATE site_copy SET state = 'released' WHERE name = $1`, [site.name]);
@@ -295,13 +310,22 @@ export class SitesService {
     inputs: readonly CreateSite[],
     at: (index: number) => string,
     id?: string,
+    sale?: DomainClaim,
   ): Promise<AdvisedSites> {
+    const claims = sale === undefined ? await examineClaims(tx, actor, inputs) : [sale];
+    // Only operators add sites to several accounts at once, and the rules for customers do not apply to them.
+    const [claim] = claims;
+    if (claim === undefined) throw new Error('There is no site to add');
     await lockUntilCommit(tx, 'hosting');
+    const indexOf = (domain: string): number =>
+      inputs.findIndex(({ spec }) => readDomains(spec.domains).includes(domain));
+    const taken: string[] = [];
+    for (const one of claims) taken.push(...(await one.enforce(tx, (domain) => `${at(indexOf(domain))}/spec/domains`)));
     for (const [index, { spec }] of inputs.entries())
       await assertServable({ tx, reports: this.reports }, DEFAULT_PHP_COLUMNS, spec, at(index));
-    const sites = await this.rows.add(tx, actor, inputs, at, id);
+    const sites = await this.rows.add(tx, actor, inputs, at, claim, id);
     await assertNoNestedMailDomain(tx, sites.flatMap(listServedDomains));
-    const advice = await this.adviceFor(tx, actor, terms, sites);
+    const advice = [...taken, ...(await this.adviceFor(tx, actor, terms, sites))];
     return { sites, advice: sites.some(hasUnusedCache) ? [...advice, UNUSED_WITH_APACHE] : advice };
   }
 
@@ -351,16 +375,23 @@ export class SitesService {
     };
   }
 
-  private async applySpec(tx: EntityManager, actor: Actor, site: SiteEntity, spec: SiteSpecPatch): Promise<void> {
+  private async applySpec(
+    tx: EntityManager,
+    actor: Actor,
+    site: SiteEntity,
+    spec: SiteSpecPatch,
+    claim: DomainClaim,
+  ): Promise<void> {
     assertNoSharedSettings(actor, site, await applyAccount(tx, actor, site, spec));
     if (spec.store !== undefined) await assertStays(tx, site, spec.store);
     if (spec.domains !== undefined) {
       const domains = await this.rows.otherDomains(tx, site, spec.domains, '/spec/domains', {
         hidesOwner: actor.role === 'customer',
+        hint: claim.hint,
       });
       if (domains.join() !== site.domains.join()) assertNotStoppedByOperator(actor, site, 'change its domains');
       const added = domains.filter((domain) => !site.domains.includes(domain));
-      await assertMayAddDomains(tx, actor, added);
+      site.unprovenDomains = { ...keepOrigins(site, domains), ...(await admitDomains(tx, actor, added, claim)) };
       site.domains = domains;
     }
     if (spec.virtualIp !== undefined && canonicalAddress(spec.virtualIp) !== site.virtualIp) {
@@ -383,8 +414,27 @@ export class SitesService {
     site.usesPageCache = spec.usesPageCache ?? site.usesPageCache;
     site.cachesLinks = spec.cachesLinks ?? site.cachesLinks;
     site.allowsShell = spec.allowsShell ?? site.allowsShell;
+    site.allowsDirectSmtp = spec.allowsDirectSmtp ?? site.allowsDirectSmtp;
     if (spec.state !== undefined) changeState(actor, site, spec.state);
   }
+}
+
+const claimKindOf = ({ scopes }: Actor): 'operator' | 'owner' => (scopes.has('sites:write') ? 'operator' : 'owner');
+
+/** Leaves out what is not a domain, which a later step refuses. */
+const readDomains = (texts: readonly string[]): string[] =>
+  texts.map((text) => readDomain(text)).flatMap((read) => ('domain' in read ? read.domain : []));
+
+/** Examines the domains of new sites, for each account that gets some. */
+async function examineClaims(tx: EntityManager, actor: Actor, inputs: readonly CreateSite[]): Promise<DomainClaim[]> {
+  const kind = claimKindOf(actor);
+  const claims: DomainClaim[] = [];
+  for (const [account, own] of groupBy(inputs, ({ spec }) => spec.account ?? '')) {
+    const accountId = kind === 'owner' ? findOwnAccountId(actor) : ((await findAccount(tx, account))?.id ?? null);
+    const domains = own.flatMap(({ spec }) => readDomains(spec.domains));
+    claims.push(await DomainClaim.examine(tx, { kind, accountId, siteId: null }, domains));
+  }
+  return claims;
 }
 
 const advised = (site: SiteEntity, advice: readonly string[]): AdvisedSite => ({

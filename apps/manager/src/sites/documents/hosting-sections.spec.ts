@@ -56,6 +56,7 @@ const site = (name: string, change: Partial<SiteEntity> = {}): SiteEntity =>
     usesApache: false,
     requestSettings: {},
     allowsShell: false,
+    allowsDirectSmtp: false,
     phpSettings: {},
     limits: {},
     state: 'active',

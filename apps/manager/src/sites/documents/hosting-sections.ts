@@ -20,6 +20,7 @@ import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.j
 import { usesAutomaticHttps } from '../../https/model/automatic-certificate.js';
 import { isCopied, isPaused, type SiteCopyRow, type SiteMove } from '../../storage/model/site-move.js';
 import type { SiteEntity } from '../model/site.entity.js';
+import { applyRestoreHolds, type RestoreHold } from '../model/restore-holds.js';
 import { selectNodeLimits } from '../model/site-totals.js';
 import { withholdProtectedSites } from '../request-rules/request-rules.js';
 import { isOn, hostNodeIdOf, livingReplica } from '../../storage/model/replica.js';
@@ -60,6 +61,8 @@ export interface HostingView {
   /** Absent if there are no moves or copies. */
   readonly moving?: MovesView;
   readonly recoveries?: readonly Recovery[];
+  /** The sites that a restore has stopped, by id. */
+  readonly restoreHolds?: ReadonlyMap<string, RestoreHold>;
   readonly mailRelay?: ServedMailRelay | undefined;
   readonly mailQueue?: { readonly storeId: string; readonly uid: number } | undefined;
   /** Null or absent if no certificate authority is enabled. */
@@ -88,7 +91,16 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
           ...replicaSection(machine, kept, machines, used),
           ...(used.length > 0 ? { mounts: used.flatMap((store) => mountedStore(store, machine, view)) } : {}),
           ...(isServer
-            ? { sites: sitesSectionOf(machine, withholdProtectedSites(served, machine.messages), view) }
+            ? {
+                sites: sitesSectionOf(
+                  machine,
+                  withholdProtectedSites(
+                    applyRestoreHolds(served, view.restoreHolds, machine.messages),
+                    machine.messages,
+                  ),
+                  view,
+                ),
+              }
             : {}),
           ...(copies.length === 0 ? {} : { copies }),
           ...(outsideCopies.length === 0 ? {} : { outsideCopies }),
@@ -360,6 +372,7 @@ function servedSite(site: DocumentSite, state: ServedSite['state'], store: strin
     ...(site.keepsFilesOpen ? { keepsFilesOpen: true } : {}),
     ...cacheFieldsOf(site),
     ...(site.allowsShell ? { allowsShell: true } : {}),
+    ...(site.allowsDirectSmtp ? { allowsDirectSmtp: true } : {}),
     tls: isSecure
       ? { certificatePem: certificate, keyPem: certificateKey, redirect: site.redirectsToHttps }
       : (site.ownedFields?.tls ?? null),
@@ -369,7 +382,7 @@ function servedSite(site: DocumentSite, state: ServedSite['state'], store: strin
 }
 
 function cacheFieldsOf(site: DocumentSite): Partial<ServedSite> {
-  const { formerStore, pagesPurgedAt, phpRestartedAt } = site;
+  const { formerStore, pagesPurgedAt, phpRestartedAt, processesEndedAt } = site;
   return {
     // A cached page would skip the address rules in the site's .htaccess files.
     ...(site.usesPageCache && !site.usesApache ? { usesPageCache: true } : {}),
@@ -377,6 +390,7 @@ function cacheFieldsOf(site: DocumentSite): Partial<ServedSite> {
     ...(formerStore ? { formerStore } : {}),
     ...(pagesPurgedAt ? { pagesPurgedAt: pagesPurgedAt.toISOString() } : {}),
     ...(phpRestartedAt ? { phpRestartedAt: phpRestartedAt.toISOString() } : {}),
+    ...(processesEndedAt ? { processesEndedAt: processesEndedAt.toISOString() } : {}),
   };
 }
 
@@ -394,6 +408,7 @@ function siteDirectory(site: DocumentSite): StoreDirectory {
   if (known !== undefined) return known;
   const { name, uid, quotaBytes, quotaFiles, state } = site;
   const entry: StoreDirectory = { name, uid, quotaBytes, quotaFiles, state: state === 'archived' ? state : 'present' };
+  if (site.ownedFields?.hasMailboxes === true) entry.hasMailboxes = true;
   directoryEntries.set(site, entry);
   return entry;
 }

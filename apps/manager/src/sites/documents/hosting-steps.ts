@@ -99,7 +99,7 @@ function directoryStep(store: string, was: StoreDirectory | undefined, is: Store
   );
 }
 
-const NO_TIMES = { pagesPurgedAt: null, phpRestartedAt: null };
+const NO_TIMES = { pagesPurgedAt: null, phpRestartedAt: null, processesEndedAt: null };
 
 function siteSteps(was: ServedSite | undefined, is: ServedSite | undefined): PlannedStep[] {
   if (is === undefined) return [step(`stop serving ${was?.domains[0] ?? ''}`, 'the site was deleted')];
@@ -109,7 +109,9 @@ function siteSteps(was: ServedSite | undefined, is: ServedSite | undefined): Pla
   if (was !== undefined && isDeepStrictEqual({ ...was, ...NO_TIMES }, { ...is, ...NO_TIMES })) {
     const restart =
       was.phpRestartedAt === is.phpRestartedAt ? [] : [step(`restart PHP of ${domain}`, 'it was requested')];
-    return [...restart, step(`purge the page cache of ${domain}`, 'it was requested')];
+    const end =
+      was.processesEndedAt === is.processesEndedAt ? [] : [step(`end all processes of ${domain}`, 'it was requested')];
+    return [...end, ...restart, step(`purge the page cache of ${domain}`, 'it was requested')];
   }
   if (was !== undefined && isDeepStrictEqual({ ...was, cronJobs: [] }, { ...is, cronJobs: [] }))
     return [step(`update the cron jobs of ${domain}`, 'they have changed, or a run was requested')];

@@ -2,12 +2,17 @@ import type { DocumentSections } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
+import { listMailNodes } from '../../mail/model/mail-nodes.js';
+import { servesPinnedCertificate } from '../../mail/model/outdated-agents.js';
 import { readMailRelay, toServedRelay } from '../../mail/model/mail-relay.entity.js';
 import { readMailService, toOwnRelay } from '../../mail/model/mail-service.entity.js';
+import { readRotatedSitesPassword } from '../../mail/model/sites-login.js';
+import type { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { readThumbprint } from '../../https/model/read-certificates.js';
 import { readCopies, readOpenMoves } from '../../storage/model/site-move.repository.js';
 import { StoreEntity } from '../../storage/model/store.entity.js';
 import type { StoreUsers } from '../../storage/stores/store-users.js';
+import { readRestoreHolds } from '../model/restore-holds.js';
 import type { PurgedDirectory } from './hosting-sections.js';
 import { listMovingAddresses } from './moving-addresses.js';
 import { reuseOrBuildSections } from './reused-sections.js';
@@ -24,6 +29,7 @@ export async function readHosting(
   { machines, virtualIps, quorumIp, privateIp }: SectionContext,
   snapshots: SiteSnapshots,
   users: StoreUsers,
+  cipher: SecretCipher,
 ): Promise<ReadonlyMap<string, DocumentSections>> {
   const stores = await readEntities(tx, StoreEntity, 'ORDER BY id');
   if (stores.length === 0) return new Map();
@@ -35,10 +41,15 @@ export async function readHosting(
   );
   const borrowed = listMovingAddresses({ machines, virtualIps, quorumIp });
   const moving = { moves: await readOpenMoves(tx), copies: await readCopies(tx) };
-  const [relay, mail] = [await readMailRelay(tx), (await readMailService(tx))?.spec];
+  const [relay, stored] = [await readMailRelay(tx), (await readMailService(tx))?.spec];
+  const rotated = stored && (await readRotatedSitesPassword(tx, cipher, machines));
+  const mail = stored && { ...stored, sitesPassword: rotated ?? stored.sitesPassword };
   return reuseOrBuildSections({
     // The mail service uses the relay in turn.
-    mailRelay: mail === undefined ? relay && toServedRelay(relay) : toOwnRelay(mail),
+    mailRelay:
+      mail === undefined
+        ? relay && toServedRelay(relay)
+        : toOwnRelay(mail, listMailNodes(machines).every(servesPinnedCertificate)),
     mailQueue: mail && { storeId: mail.store, uid: mail.queueUid },
     stores,
     users: await users.read(tx),
@@ -49,6 +60,7 @@ export async function readHosting(
     borrowed,
     moving,
     recoveries: await readRecoveries(tx),
+    restoreHolds: await readRestoreHolds(tx),
     acmeThumbprint: await readThumbprint(tx),
   });
 }

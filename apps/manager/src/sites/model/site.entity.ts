@@ -2,7 +2,7 @@ import { Column, Entity } from 'typeorm';
 import type { PhpSettings, RequestSettings } from '#libs/contracts';
 import { TaggedEntity } from '../../platform/database/versioned.entity.js';
 import type { AllSiteLimits } from './site-totals.js';
-import type { HttpsMode, SiteState } from './site.js';
+import type { DomainOrigin, HttpsMode, SiteState } from './site.js';
 
 @Entity('site')
 export class SiteEntity extends TaggedEntity {
@@ -19,6 +19,10 @@ export class SiteEntity extends TaggedEntity {
   /** The site's domains in ASCII form, without `www.`. The first domain is the site's display name. */
   @Column('text', { array: true })
   domains!: string[];
+
+  /** The domains that neither a TXT record nor an operator has confirmed. */
+  @Column('jsonb', { default: {} })
+  unprovenDomains!: Readonly<Record<string, DomainOrigin>>;
 
   @Column('char', { length: 26 })
   storeId!: string;
@@ -79,9 +83,17 @@ export class SiteEntity extends TaggedEntity {
   @Column('timestamptz', { nullable: true })
   phpRestartedAt!: Date | null;
 
+  /** When the app servers were last asked to end all processes of the site. It is not part of the revisions either. */
+  @Column('timestamptz', { nullable: true })
+  processesEndedAt!: Date | null;
+
   /** Whether the site's owner may use SSH and run commands. Only operators change this. */
   @Column('boolean', { default: false })
   allowsShell!: boolean;
+
+  /** Whether the site may connect to port 25 past its mail limit. Only operators change this. */
+  @Column('boolean', { default: false })
+  allowsDirectSmtp!: boolean;
 
   /** In PEM format: the site's certificate first, then the intermediate certificates. */
   @Column('text', { nullable: true })

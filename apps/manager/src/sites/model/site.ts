@@ -9,3 +9,6 @@ export type SiteState = (typeof SITE_STATES)[number];
 export const HTTPS_MODES = ['enabled', 'redirect', 'disabled'] as const;
 
 export type HttpsMode = (typeof HTTPS_MODES)[number];
+
+/** How a site got an unproven domain: its owner added it, or a billing system ordered it. */
+export type DomainOrigin = 'customer' | 'order';

@@ -17,6 +17,7 @@ import { StateDirectory } from '../../shared/state-directory.js';
 import { checkAppArmor } from './apparmor-check.js';
 import { judgeCertificate } from './certificate-check.js';
 import { asFinding } from './join-checks.js';
+import { checkKeptPorts } from './kept-ports-check.js';
 import { checkPrograms } from './program-check.js';
 import { judgeStatus } from './status-checks.js';
 import { checkIpvsadmService, checkUnit } from './unit-checks.js';
@@ -58,6 +59,7 @@ export async function examineNode(parts: DoctorParts): Promise<Finding[]> {
     ...(await runGuardedCheck('Programs', () => checkPrograms(roles, parts.programDirectories ?? PROGRAM_DIRECTORIES))),
     ...(await Promise.all(checks.map(([what, check]) => asFinding(what, check, roles)))).flat(),
     ...(await runGuardedCheck('Firewall', () => checkFirewall(config, host.commands, documents.current()))),
+    ...(await runGuardedCheck('Ports of sites', () => checkKeptPorts(directory))),
     ...(await runGuardedCheck('AppArmor', () => checkAppArmor())),
     ...(await runGuardedCheck('Service', () => checkUnit(host, config))),
     ...(await runGuardedCheck('ipvsadm', () =>

@@ -128,7 +128,7 @@ export class CronScheduler {
 
   private findObstacle(site: ServedSite, freeSlots: number): string | null {
     if (site.awaitsRecovery === true) return 'The data of the site had not been recovered yet.';
-    if (site.state === 'paused') return 'The site was paused for a move.';
+    if (site.state === 'paused') return 'The site was paused for a move or a restore.';
     const trouble = this.options.stores.troubleWith(site.store);
     return trouble ?? (freeSlots > 0 ? null : 'Too many cron jobs were waiting for their stores.');
   }

@@ -39,7 +39,7 @@ export function RoleChoice({ roles, onChange }: RoleChoiceProps): ReactElement {
 }
 
 /**
- * Edits a node's name, roles and tags. To remove the role from the last director, the user must type the node's name.
+ * Edits a node's name, roles and tags. If something would be lost with a role, the user must type the node's name.
  */
 export function EditDialog({ node, onClose }: { node: Node; onClose: () => void }): ReactElement {
   const [name, setName] = useState(node.name);

@@ -18,6 +18,7 @@ import { ColumnTable } from '../../ui/table/column-table.js';
 import { UsageCard } from '../accounts/usage-card.js';
 import { AddSite } from './add-site.js';
 import { BulkActions } from './bulk-actions.js';
+import { ReleaseDomain } from './domain-ownership.js';
 import { OPERATOR_COLUMNS, OWNER_COLUMNS } from './site-columns.js';
 import { RollingApply } from './rolling-apply.js';
 import { useSiteList } from './site-list.js';
@@ -74,6 +75,7 @@ export function SitesPage(): ReactElement {
           <>
             {add}
             <RollingApply />
+            <ReleaseDomain />
           </>
         )
       }

@@ -160,7 +160,8 @@ export const hosting = {
     quotaGib: 'Quota in GiB',
     quotaHelp: 'Leave empty for no quota.',
     quotaFiles: 'File limit',
-    quotaFilesHelp: 'The most files and directories that the site may have. Leave empty for no limit.',
+    quotaFilesHelp:
+      'The most files and directories that the site may have. Leave empty to allow most of what the store has free.',
     defaultStore: 'Default store',
     firstIp: 'First virtual IP',
     addTitle: 'Add a site',

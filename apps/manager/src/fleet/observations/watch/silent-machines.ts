@@ -103,6 +103,7 @@ export class SilentMachines extends BackgroundLoop {
        WHERE operation.state = 'running'
          AND operation.id IN (SELECT operation_id FROM command WHERE finished_at IS NULL AND type = 'machine-state.apply')
          AND NOT EXISTS (SELECT FROM node_task WHERE node_task.operation_id = operation.id)
+         AND NOT EXISTS (SELECT FROM site_restore WHERE site_restore.operation_id = operation.id)
          AND NOT EXISTS (SELECT FROM drain WHERE drain.operation_id = operation.id)
          AND NOT EXISTS (SELECT FROM writer_role_order WHERE move->>'operationId' = operation.id)
        ORDER BY command.id`,
