@@ -6,7 +6,7 @@ import { directorLoop } from '../load-balancing/failover/director-loop.js';
 import { directorPair } from '../load-balancing/failover/directors-suite.js';
 import { dnsSecondaries } from '../dns/dns-secondary.js';
 import { addressProviders } from '../load-balancing/providers/providers-suite.js';
-import { hosting, hostingPanel } from '../suites/hosting-suite.js';
+import { hostileHosting, hosting, hostingPanel } from '../suites/hosting-suite.js';
 import { managerPair } from '../redundancy/manager-pair/pair-suite.js';
 import { tieBreakerPower } from '../redundancy/manager-pair/tie-breaker-power.js';
 import { twoMachines } from '../redundancy/manager-pair/two-machines.js';
@@ -59,6 +59,7 @@ export const SUITES: readonly Suite<unknown>[] = [
   cronJobs,
   hosting,
   hostingPanel,
+  hostileHosting,
 ];
 
 /**

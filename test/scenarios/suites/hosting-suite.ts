@@ -1,5 +1,7 @@
 import { HOSTING } from '../support/covered.js';
 import type { Suite } from '../support/scenario.js';
+import { hostileCustomer } from '../accounts/hostile-customer.js';
+import { GATEWAY } from '../accounts/hostile/access.js';
 import { acme } from '../https/acme.js';
 import { accountImport } from '../site-imports/account-import.js';
 import { cpanelImport } from '../site-imports/cpanel-import.js';
@@ -50,4 +52,13 @@ export const hostingPanel: Suite<HostingCluster> = {
   covers: [...COVERS, 'apps/panel'],
   scenarios: [ownerJobs, adminUploads],
   up: (place) => HostingCluster.up(place, { hostsStore: true }),
+};
+
+/** It has a cluster of its own, because it removes a node. */
+export const hostileHosting: Suite<HostingCluster> = {
+  ...hosting,
+  name: 'hostile-hosting',
+  covers: [...COVERS, 'apps/manager/src/access', 'apps/manager/src/accounts', 'apps/node-agent/src/mail', 'libs/mail'],
+  scenarios: [hostileCustomer],
+  up: (place) => HostingCluster.up(place, { hostsStore: true, more: [GATEWAY] }),
 };
