@@ -92,13 +92,6 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'scenarios/demonstration/demonstration.ts',
   },
   {
-    pattern: /^upgrade\.md: /,
-    sections: ['Release 0.3 and earlier'],
-    count: 3,
-    needs: 'a cluster of release 0.3',
-    runBy: 'whole-cluster/trials/release-upgrade.ts',
-  },
-  {
     pattern: /^(installation|upgrade)\.md: /,
     count: 9,
     needs: 'systemd and apt',

@@ -24,6 +24,7 @@ export const SITES: Tour = {
         'Import from another panel',
         'cPanel accounts',
         'Who may manage a site',
+        'Whose a domain is',
       ],
       before: `directorate addresses add 10.0.0.80 --wait
         directorate stores add main --node node-1 --size 100G --wait
@@ -161,11 +162,11 @@ export const MAIL: Tour = {
     },
     {
       page: 'mailboxes.md',
-      sections: ['Mail clients', 'Wrong passwords', 'Full and deleted mailboxes'],
+      sections: ['Mail clients', 'Wrong passwords', 'Suspend a mailbox', 'Full and deleted mailboxes'],
       steps: {
         'directorate mail domains show': { shows: /Client certificate/ },
         'directorate mail blocks': { isRepeated: true, shows: /No IP address is blocked/ },
-        'directorate mail mailboxes usage': { shows: /^ada@shop\.example +1 /m },
+        'directorate mail mailboxes usage': { shows: /^ada@shop\.example +1 +1 /m },
       },
     },
     {

@@ -80,7 +80,7 @@ export const OPERATION: Tour = {
     },
     { page: 'access.md' },
     { page: 'php.md', sections: ['PHP settings', 'Document root'] },
-    { page: 'mail.md', sections: ['Send through a relay', 'The limit'] },
+    { page: 'mail.md', sections: ['Send through a relay', 'The limit', 'Port 25'] },
     { page: 'uploads.md', before: `ssh-keygen -q -t ed25519 -N '' -f id_ed25519`, steps: VERIFY_SITE },
     {
       page: 'files.md',
