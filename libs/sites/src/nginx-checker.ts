@@ -1,6 +1,6 @@
 import { FORWARDED_VISITOR as visitor, storeSocketsOf } from './nginx-hop.js';
 import { renderMap } from './nginx-lookup.js';
-import { keyOf } from './nginx-paths.js';
+import { documentRootOf, keyOf } from './nginx-paths.js';
 import { toCgiName } from './nginx-visitor.js';
 import { HIT_CHECK_HEADER } from './page-cache.js';
 import { PAGES } from './pages.js';
@@ -17,6 +17,8 @@ export const CHECK_HEADERS = {
   personal: 'X-Personal',
   /** The one static file that Apache may send, in Base64. The checker has found that `www-data` can read it. */
   readable: 'X-Readable',
+  /** Set if the checker has found no such file. */
+  missing: 'X-Missing',
 } as const;
 
 /** The lines of a question, and their nginx variables. Only the last can contain a line break. */
@@ -61,6 +63,12 @@ export function parseCheckQuestion(body: string): CheckQuestion {
 export const ASK_CHECKER = `auth_request /.directorate-check;
     error_page 500 = /.directorate-unchecked;`;
 
+/**
+ * Belongs in each location that opens a file after the check. A file that has appeared since then may be newer than a
+ * denial which the checker has not seen, so nginx must not find that file either.
+ */
+export const ROOT_AS_CHECKED = 'root $directorate_checked_root;';
+
 /** Asks about the current path. The subrequest has a path and a method of its own. */
 export const SET_CHECKED_PATH = `set $directorate_path $uri;
     set $directorate_method $directorate_checked_method;
@@ -94,6 +102,12 @@ export function renderChecker(
     ...renderMap(`$request_method ${HIT_CHECK}`, 'is_hit_check', ['default ""', '"HEAD only" 1']),
     ...renderMap('$directorate_is_hit_check', 'checked_method', ['default $request_method', '1 GET'], true),
     ...renderMap('$directorate_selective', 'checked_storing', ['default off', '"" $directorate_storing'], true),
+    ...renderMap(
+      '$directorate_is_missing',
+      'checked_root',
+      [`default ${documentRootOf(places)}`, '1 /.directorate-none'],
+      true,
+    ),
   ];
   const rule = `  if ($uri = /.directorate-check) {
     break;
@@ -101,6 +115,7 @@ export function renderChecker(
   set $directorate_apache_file "";
   auth_request_set $directorate_answer $upstream_status;
   auth_request_set $directorate_readable $upstream_http_x_readable;
+  auth_request_set $directorate_is_missing $upstream_http_x_missing;
   auth_request_set $directorate_selective $directorate_selective$upstream_http_x_personal;
   auth_request_set $directorate_storing $directorate_checked_storing;
   location = /.directorate-check {

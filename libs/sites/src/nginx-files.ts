@@ -2,10 +2,10 @@ import { PHP_SOURCE } from './apache.js';
 import { COMPRESSED_MEDIA_TYPES, LARGE_FILE_EXTENSIONS, MORE_MEDIA_TYPES } from './media-types.js';
 import { renderApacheProxy } from './nginx-apache.js';
 import { renderCachePermit } from './nginx-cache.js';
-import { ASK_CHECKER, END_HIT_CHECK, renderChecker, SET_CHECKED_PATH } from './nginx-checker.js';
+import { ASK_CHECKER, END_HIT_CHECK, renderChecker, ROOT_AS_CHECKED, SET_CHECKED_PATH } from './nginx-checker.js';
 import { FORWARDED_VISITOR, HOP_HEADERS, renderMainContext, storeSocketOf, tableSize } from './nginx-hop.js';
 import { countLogins, renderPasswords } from './nginx-passwords.js';
-import { HIDDEN_PATH, keyOf, LIMIT_REQUESTS, PATH_LOCATIONS, renderPathMaps } from './nginx-paths.js';
+import { documentRootOf, HIDDEN_PATH, keyOf, LIMIT_REQUESTS, PATH_LOCATIONS, renderPathMaps } from './nginx-paths.js';
 import { renderErrorPages, renderSitePages } from './nginx-site-pages.js';
 import { toCgiName } from './nginx-visitor.js';
 import { HIT_CHECK_HEADER } from './page-cache.js';
@@ -50,6 +50,7 @@ const FASTCGI_PARAMETERS: Readonly<Record<string, string>> = {
  * missing one. The error pages are recursive, because the index file of a directory passes through here a second time.
  */
 const SEND_FILE = `${ASK_CHECKER}
+    ${ROOT_AS_CHECKED}
     default_type application/octet-stream;
     expires $directorate_expires;
     log_not_found off;
@@ -178,7 +179,7 @@ map "$status $request_method $upstream_status" $directorate_allow {
 server {
   listen unix:${word(storeSocketOf(places, store))} backlog=4096;
   server_name _;
-  root ${www}/$directorate_user/html$directorate_root;
+  root ${documentRootOf(places)};
   # Keeps a site from serving the files of another site through a link.
   disable_symlinks if_not_owner from=${www}/$directorate_user;
   default_type text/html;

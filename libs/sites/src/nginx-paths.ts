@@ -1,4 +1,4 @@
-import type { WebSite } from './site.js';
+import type { WebPlaces, WebSite } from './site.js';
 import { word } from './word.js';
 
 /** A directory that may hold an application. WordPress keeps an empty `index.php` in its own directories. */
@@ -12,6 +12,9 @@ export const HIDDEN_PATH = String.raw`\.php/(*COMMIT)(*FAIL)|/\.(?!well-known(/|
  * nginx would turn it into a control character together with an `n`, `r` or `t`.
  */
 export const keyOf = ({ user }: Pick<WebSite, 'user'>): string => `\\\\${word(user)}`;
+
+/** The document root of the request's site, as a path with nginx variables. */
+export const documentRootOf = ({ www }: WebPlaces): string => `${word(www)}/$directorate_user/html$directorate_root`;
 
 /** Keeps a site that hangs from using up the connections of nginx. The limit is above the most PHP workers of a site. */
 export const LIMIT_REQUESTS = 'limit_conn directorate_requests 600;';

@@ -1,6 +1,8 @@
 import { execFile } from 'node:child_process';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { appendFile, chmod, lchown, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
@@ -42,6 +44,22 @@ describe.skipIf(!canServe)('a denial in an .htaccess', () => {
       expect(await statusOf(`/invoices/${path}`), path).toBe(403);
     expect([await statusOf('/invoices'), await statusOf('/a.txt')]).toEqual([403, 200]);
   });
+
+  it('holds for a file that is written, after its denial, while the request is being checked', async () => {
+    const bodies = new Set<string>();
+    for (let round = 0; round < 1000; round += 1) {
+      mkdirSync(pathOf(`racing/${round}`), { recursive: true });
+      const requests = [0, 1, 2, 3].map(() => rig.get(shop, `/racing/${round}/a.txt`));
+      // Sends the requests, and then waits between 0 and 2 ms, which no timer can do.
+      await setImmediate();
+      await setImmediate();
+      for (const endMs = performance.now() + (round % 50) / 25; performance.now() < endMs;);
+      writeFileSync(pathOf(`racing/${round}/.htaccess`), DENY);
+      writeFileSync(pathOf(`racing/${round}/a.txt`), 'private');
+      for (const { body } of await Promise.all(requests)) bodies.add(body);
+    }
+    expect([...bodies]).not.toContain('private');
+  }, 300_000);
 
   it('follows each edit, replacement and removal at once, also if the size stays', async () => {
     await rig.write(shop, { 'edited/a.txt': 'a' });

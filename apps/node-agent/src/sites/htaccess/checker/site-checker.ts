@@ -13,6 +13,8 @@ export interface Verdict {
   readonly isPersonal?: boolean;
   /** Whether some of the visitors who would get the same page from the page cache might be refused. */
   readonly needsHitChecks?: boolean;
+  /** Whether there was no such file. The verdict does not hold for a file that appears afterwards. */
+  readonly isMissing?: boolean;
   /** The one static file that Apache may send, because `www-data` can read it. */
   readonly readable?: string | undefined;
 }
@@ -20,7 +22,7 @@ export interface Verdict {
 /** The file that a request names. */
 interface Target extends Pick<CheckedRequest, 'path' | 'file' | 'kind'> {
   readonly root: string;
-  readonly stats: Stats | undefined;
+  readonly stats: Stats | undefined | 'denied';
   /** The directories on the way that exist, as URL paths from `/` on. */
   readonly directories: readonly string[];
 }
@@ -101,7 +103,8 @@ export class SiteChecker {
     // nginx may still have a former mount of the store, and so see files whose denials are not visible here.
     if (target.kind === 'missing' && this.files.stat(this.files.home) === undefined) return null;
     if (target.directories.length > MAX_DEPTH) return { isClosed: true };
-    if (target.stats !== undefined && this.files.isRemote) await this.revalidate(target, signatureOf(target.stats));
+    if (typeof target.stats === 'object' && this.files.isRemote)
+      await this.revalidate(target, signatureOf(target.stats));
     while (this.budget.isSpent) await this.budget.waitForCredit();
     if (this.rememberedBytes > MAX_REMEMBERED_BYTES) this.forgetRequests();
     if (this.htaccess.bytes > MAX_FILE_CACHE_BYTES) this.forget();
@@ -150,7 +153,7 @@ export class SiteChecker {
       if (kind === 'missing' && this.files.stat(root + directory) === undefined) break;
       directories.push(directory);
     }
-    return { root, path, file, kind, stats: typeof stats === 'object' ? stats : undefined, directories };
+    return { root, path, file, kind, stats, directories };
   }
 
   /** Another node may have written a denial just before this file, while the NFS client still knows of none. */
@@ -193,6 +196,7 @@ export class SiteChecker {
       isClosed: false,
       isPersonal: decision.isPersonal,
       needsHitChecks,
+      isMissing: target.stats === undefined,
       readable: isReadable ? root + file : undefined,
     };
   }
