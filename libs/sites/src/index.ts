@@ -17,7 +17,13 @@ export {
   parsePhpLine,
 } from './log-lines.js';
 export { isSameForCachedPage } from './nginx-cache.js';
-export { CHECK_HEADERS, checkerSocketOf, type CheckQuestion, parseCheckQuestion } from './nginx-checker.js';
+export {
+  CHECK_HEADERS,
+  checkerSocketOf,
+  type CheckQuestion,
+  parseCheckQuestion,
+  parseSiteTraits,
+} from './nginx-checker.js';
 export { renderStoreNginx, storeNginxNameOf } from './nginx-files.js';
 export { renderFrontNginx } from './nginx-front.js';
 export { storeSocketOf, storeSocketsOf } from './nginx-hop.js';

@@ -25,7 +25,7 @@ export const CHECK_HEADERS = {
 const QUESTION = {
   user: '$directorate_user',
   documentRoot: '$directorate_root',
-  /** Has `a` for Apache, `c` for the page cache, and ends with `s` and the version of PHP if short tags may be off. */
+  /** The site's settings, for `parseSiteTraits`. */
   traits: '$directorate_traits',
   hasPrivateName: '$directorate_has_private_name',
   /** The file that Apache is about to send, in Base64. If it is set, the question is only about this file's mode. */
@@ -83,6 +83,21 @@ export const END_HIT_CHECK = `if ($directorate_is_hit_check) {
 
 const HIT_CHECK = `$${toCgiName(HIT_CHECK_HEADER).toLowerCase()}`;
 
+/** The settings of a site that its verdicts depend on. */
+interface SiteTraits {
+  readonly usesApache: boolean;
+  readonly usesPageCache: boolean;
+  /** The version of PHP whose `php.ini` decides about short tags. Undefined if the site has them on. */
+  readonly shortTagsFromPhp: string | undefined;
+}
+
+/** Reads what `traitsOf` has written. */
+export function parseSiteTraits(text: string): SiteTraits {
+  const [flags = '', shortTagsFromPhp] = text.split('s');
+  return { usesApache: flags.includes('a'), usesPageCache: flags.includes('c'), shortTagsFromPhp };
+}
+
+/** Writes `a` for Apache, `c` for the page cache, and `s` before the version of PHP. */
 const traitsOf = ({ apache, usesPageCache, shortTagsFromPhp }: WebSite): string =>
   `${apache === undefined ? '' : 'a'}${usesPageCache === true ? 'c' : ''}${shortTagsFromPhp === undefined ? '' : `s${word(shortTagsFromPhp)}`}`;
 

@@ -1,11 +1,18 @@
-import type { Stats } from 'node:fs';
 import type { HtaccessNote } from '#libs/contracts';
-import { type CheckedRequest, decideAccess, type Decision, isApplicationFile, PAGE_CACHE } from '#libs/sites';
+import {
+  type CheckedRequest,
+  decideAccess,
+  type Decision,
+  isApplicationFile,
+  PAGE_CACHE,
+  parseSiteTraits,
+} from '#libs/sites';
 import { CpuBudget } from './cpu-budget.js';
 import { HtaccessCache, type KnownFile } from './htaccess-cache.js';
 import { type Asked, isPersonal, readAsStranger, readKind, readVariable, variesInCache } from './request-variables.js';
-import { areShortTagsOn, hasShortOpenTag } from './short-tags.js';
+import { ShortTagCheck } from './short-tags.js';
 import { signatureOf, type SiteFiles } from './site-files.js';
+import { findTarget, MAX_DEPTH, type Target } from './target.js';
 
 export interface Verdict {
   readonly isClosed: boolean;
@@ -19,14 +26,6 @@ export interface Verdict {
   readonly readable?: string | undefined;
 }
 
-/** The file that a request names. */
-interface Target extends Pick<CheckedRequest, 'path' | 'file' | 'kind'> {
-  readonly root: string;
-  readonly stats: Stats | undefined | 'denied';
-  /** The directories on the way that exist, as URL paths from `/` on. */
-  readonly directories: readonly string[];
-}
-
 /** A decision, which holds while the same files are on the path and the same variables have the same values. */
 interface Remembered extends Decision {
   readonly isPersonal: boolean;
@@ -35,18 +34,14 @@ interface Remembered extends Decision {
   readonly values: readonly (readonly [name: string, value: string])[];
 }
 
-const MAX_DEPTH = 100;
 const DECIDE_MS = 100;
 /** How long the NFS client trusts what it knows about a file (`actimeo=1`). */
 const NFS_CACHE_MS = 1000;
 const MAX_WATCHED = 50;
 const MAX_REMEMBERED_BYTES = 4 * 2 ** 20;
 const MAX_FILE_CACHE_BYTES = 48 * 2 ** 20;
-const MAX_SCRIPT_BYTES = 2 ** 20;
 
 const TOO_COSTLY = 'Matching its patterns needs too much CPU time. Simplify them, or turn Apache on.';
-const SHORT_TAGS =
-  'has code after <?, which PHP would send to visitors, so they get 403. Put short_open_tag = On into .user.ini, and restart PHP.';
 
 const describeNote = ({ file, line, explanation = '' }: HtaccessNote): string =>
   `${file.slice(-70)}:${line} closes more than it names. ${explanation}`;
@@ -60,32 +55,30 @@ export class SiteChecker {
   private readonly decisions = new Map<string, Remembered>();
   /** When each file was last revalidated, by its signature. */
   private readonly revalidatedAtMs = new Map<string, number>();
-  /** Whether each script has a short open tag, by its signature. */
-  private readonly shortTags = new Map<string, boolean>();
+  private readonly shortTags: ShortTagCheck;
   private rememberedBytes = 0;
   /** Until when the page cache may have a page that depends on each `.htaccess`. */
   private readonly watchedUntilMs = new Map<string, number>();
   /** The site's settings at its last request. A warning holds only for these. */
-  private settings = { traits: '', documentRoot: '' };
+  private settings = { traits: '', documentRoot: '', ...parseSiteTraits('') };
 
   constructor(
     private readonly files: SiteFiles,
     purgePageCache: () => void,
   ) {
-    this.htaccess = new HtaccessCache(files, this.budget, () => (this.usesPageCache ? purgePageCache() : undefined));
-  }
-
-  private get usesPageCache(): boolean {
-    return this.settings.traits.includes('c');
+    this.htaccess = new HtaccessCache(files, this.budget, () => {
+      if (this.settings.usesPageCache) purgePageCache();
+    });
+    this.shortTags = new ShortTagCheck(files, this.budget);
   }
 
   /** An estimate of the memory in use. */
   get bytes(): number {
-    return this.htaccess.bytes + this.rememberedBytes;
+    return this.htaccess.bytes + this.shortTags.bytes + this.rememberedBytes;
   }
 
   get warning(): { readonly text: string; readonly usesApache: boolean } | null {
-    return this.doubt && { text: this.doubt.text, usesApache: this.settings.traits.includes('a') };
+    return this.doubt && { text: this.doubt.text, usesApache: this.settings.usesApache };
   }
 
   /** Returns null if the site's directory is missing. */
@@ -96,17 +89,17 @@ export class SiteChecker {
       return { isClosed: !this.files.isReadableByNginx(file), readable: file };
     }
     if (traits !== this.settings.traits || documentRoot !== this.settings.documentRoot) {
-      this.settings = { traits, documentRoot };
+      this.settings = { traits, documentRoot, ...parseSiteTraits(traits) };
       this.doubt = null;
     }
-    const target = this.findTarget(`${this.files.home}/html${documentRoot}`, path);
+    const target = findTarget(this.files, `${this.files.home}/html${documentRoot}`, path);
     // nginx may still have a former mount of the store, and so see files whose denials are not visible here.
     if (target.kind === 'missing' && this.files.stat(this.files.home) === undefined) return null;
     if (target.directories.length > MAX_DEPTH) return { isClosed: true };
     if (typeof target.stats === 'object' && this.files.isRemote)
       await this.revalidate(target, signatureOf(target.stats));
     while (this.budget.isSpent) await this.budget.waitForCredit();
-    if (this.rememberedBytes > MAX_REMEMBERED_BYTES) this.forgetRequests();
+    if (this.rememberedBytes + this.shortTags.bytes > MAX_REMEMBERED_BYTES) this.forgetRequests();
     if (this.htaccess.bytes > MAX_FILE_CACHE_BYTES) this.forget();
     return this.decide(asked, target);
   }
@@ -137,23 +130,8 @@ export class SiteChecker {
   }
 
   private forgetRequests(): void {
-    for (const map of [this.decisions, this.revalidatedAtMs, this.shortTags]) map.clear();
+    for (const memory of [this.decisions, this.revalidatedAtMs, this.shortTags]) memory.clear();
     this.rememberedBytes = 0;
-  }
-
-  private findTarget(root: string, path: string): Target {
-    const script = /^.+?\.php(?=\/)/s.exec(path)?.[0];
-    const file = script === undefined || readKind(this.files.stat(root + script)) === 'directory' ? path : script;
-    const stats = this.files.stat(root + file);
-    const kind = readKind(stats);
-    const way = kind === 'directory' && !file.endsWith('/') ? `${file}/` : file;
-    const directories = ['/'];
-    for (let end = way.indexOf('/', 1); end > 0 && directories.length <= MAX_DEPTH; end = way.indexOf('/', end + 1)) {
-      const directory = way.slice(0, end + 1);
-      if (kind === 'missing' && this.files.stat(root + directory) === undefined) break;
-      directories.push(directory);
-    }
-    return { root, path, file, kind, stats, directories };
   }
 
   /** Another node may have written a denial just before this file, while the NFS client still knows of none. */
@@ -162,7 +140,8 @@ export class SiteChecker {
     const lastMs = this.revalidatedAtMs.get(signature);
     if (lastMs !== undefined && startMs - lastMs < NFS_CACHE_MS) return;
     const paths = directories.map((directory) => root + directory);
-    // Opening a file costs two operations. A target that was checked before cannot be newer than a denial in one of them.
+    // Opening an `.htaccess` costs two NFS operations, so do it only for a new or changed target. A target that was
+    // checked before is older than any edit that has been made since.
     const known =
       lastMs === undefined ? paths.map((path) => `${path}.htaccess`).filter((path) => this.htaccess.has(path)) : [];
     await this.files.revalidate([...paths, ...known]);
@@ -173,7 +152,7 @@ export class SiteChecker {
   private decide(asked: Asked, target: Target): Verdict {
     const { traits, hasPrivateName } = asked.question;
     const { root, file, kind, directories } = target;
-    const usesApache = traits.includes('a');
+    const { usesApache, usesPageCache, shortTagsFromPhp } = parseSiteTraits(traits);
     const chain = directories.map((directory) => this.htaccess.load(`${root}${directory}.htaccess`));
     const decision = this.applyFiles(asked, target, chain);
     if (decision.doubt !== undefined)
@@ -186,10 +165,9 @@ export class SiteChecker {
     const isSentByNginx = !usesApache || asked.question.formerAnswer !== '';
     if (hasPrivateName !== '' && kind === 'file' && isSentByNginx && decision.isPublished !== true)
       return { isClosed: true };
-    if (traits.includes('s') && this.wouldShowCode(target, traits.slice(traits.indexOf('s') + 1)))
-      return { isClosed: true };
+    if (shortTagsFromPhp !== undefined && this.wouldShowCode(target, shortTagsFromPhp)) return { isClosed: true };
     const isStatic = kind === 'file' && !file.endsWith('.php');
-    if (this.usesPageCache && !isStatic) this.watch(chain);
+    if (usesPageCache && !isStatic) this.watch(chain);
     const isReadable = usesApache && isStatic && this.files.isReadableByNginx(root + file);
     const needsHitChecks = decision.needsHitChecks === true && !decision.isPersonal;
     return {
@@ -221,13 +199,14 @@ export class SiteChecker {
     const isSameChain = known?.chain.length === chain.length && known.chain.every((one, depth) => one === chain[depth]);
     if (isSameChain && known.values.every(([name, value]) => read(name) === value)) return known;
 
+    const { usesApache, usesPageCache } = parseSiteTraits(traits);
     const values = new Map<string, string>();
     const readOnce = (name: string): string => values.get(name) ?? values.set(name, read(name)).get(name) ?? '';
     const decideFor = (reader: CheckedRequest['read']): Decision =>
-      decideAccess(rules, { path, file, kind, read: reader }, traits.includes('a'));
+      decideAccess(rules, { path, file, kind, read: reader }, usesApache);
     const decision = this.budget.run(DECIDE_MS, () => {
       const own = decideFor(readOnce);
-      const mayDiffer = !own.isClosed && traits.includes('c') && [...values.keys()].some(isPersonal);
+      const mayDiffer = !own.isClosed && usesPageCache && [...values.keys()].some(isPersonal);
       const asStranger = (name: string): string => (isPersonal(name) ? readAsStranger(name) : readOnce(name));
       const needsHitChecks = mayDiffer && [...values.keys()].some(variesInCache);
       return { ...own, needsHitChecks, isPersonal: mayDiffer && decideFor(asStranger).isClosed };
@@ -246,25 +225,10 @@ export class SiteChecker {
     return decision;
   }
 
-  private wouldShowCode({ root, file, kind, directories }: Target, phpVersion: string): boolean {
-    const script = kind === 'directory' ? `${file.replace(/\/$/, '')}/index.php` : file;
-    const stats = script.endsWith('.php') ? this.files.stat(root + script) : undefined;
-    if (typeof stats !== 'object') return false;
-    const signature = signatureOf(stats);
-    if (!this.shortTags.has(signature)) {
-      const text = this.files.read(root + script, MAX_SCRIPT_BYTES) ?? '';
-      this.shortTags.set(signature, this.budget.run(DECIDE_MS, () => hasShortOpenTag(text)) ?? /<\?\s/.test(text));
-      this.rememberedBytes += 150;
-    }
-    if (this.shortTags.get(signature) !== true) return false;
-    const settings = directories.map((directory) => `${root}${directory}.user.ini`);
-    const texts = settings.map((path) => this.files.read(path, 2 ** 16) ?? '');
-    if (areShortTagsOn(phpVersion, texts)) return false;
-    this.warn(`${Buffer.from(script.slice(1).slice(-100), 'latin1').toString()} ${SHORT_TAGS}`, [
-      root + script,
-      ...settings,
-    ]);
-    return true;
+  private wouldShowCode(target: Target, phpVersion: string): boolean {
+    const finding = this.shortTags.findShownCode(target, phpVersion);
+    if (finding !== null) this.warn(finding.warning, finding.causes);
+    return finding !== null;
   }
 
   private watch(chain: readonly KnownFile[]): void {
