@@ -75,6 +75,7 @@ export * from './manager-watchdog.js';
 export * from './nat.js';
 export * from './trusted-proxies.js';
 export * from './uploads.js';
+export * from './no-mail-group.js';
 export * from './wordpress.js';
 export * from './dns.js';
 export * from './web-tools.js';

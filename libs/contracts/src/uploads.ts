@@ -48,6 +48,3 @@ export const observedUploadServer = z.object({ protocol: z.enum(UPLOAD_PROTOCOLS
 export type ServedUploadAccount = z.infer<typeof servedUploadAccount>;
 export type UploadsSection = z.infer<typeof uploadsSection>;
 export type ObservedUploadServer = z.infer<typeof observedUploadServer>;
-
-/** The upload accounts of a site with mailboxes run in this group, Debian's `nogroup`, which cannot enter `mail`. */
-export const NO_MAIL_GROUP = 65_534;

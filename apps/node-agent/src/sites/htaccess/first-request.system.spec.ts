@@ -1,11 +1,11 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { appendFile, chmod, lchown, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
+import { appendFile, chmod, chown, lchown, readFile, rename, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import type { ServedSite } from '#libs/contracts';
+import { NO_MAIL_GROUP, type ServedSite } from '#libs/contracts';
 import { canServe, WebRig } from '../../testing/web-rig.js';
 
 const DENY = 'Require all denied ';
@@ -116,6 +116,17 @@ describe.skipIf(!canServe)('a denial in an .htaccess', () => {
     await symlink(join(rig.places.www, 'cached/html/rules.txt'), pathOf('linked/.htaccess'));
     await lchown(pathOf('linked/.htaccess'), shop.uid, shop.uid);
     for (const name of ['locked', 'fifo', 'linked']) expect(await statusOf(`/${name}/a.txt`), name).toBe(403);
+  });
+
+  it('closes its directory if it leads into the mailboxes of the site, but not if only its group may read it', async () => {
+    await rig.write(shop, { '../mail/box/1': GRANT, 'peeks/a.txt': 'a', 'group/.htaccess': GRANT, 'group/a.txt': 'a' });
+    await chown(pathOf('../mail'), 0, NO_MAIL_GROUP);
+    await chmod(pathOf('../mail'), 0o707);
+    await symlink('../../mail/box/1', pathOf('peeks/.htaccess'));
+    await lchown(pathOf('peeks/.htaccess'), shop.uid, shop.uid);
+    await chown(pathOf('group/.htaccess'), 0, shop.uid);
+    await chmod(pathOf('group/.htaccess'), 0o640);
+    expect([await statusOf('/peeks/a.txt'), await statusOf('/group/a.txt')]).toEqual([403, 200]);
   });
 
   it('closes a page that is in the page cache, without a request that passes the cache', async () => {

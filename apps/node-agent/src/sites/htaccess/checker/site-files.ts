@@ -10,6 +10,7 @@ import {
   statSync,
 } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
+import { NO_MAIL_GROUP } from '#libs/contracts';
 import { currentIdentity, runAs } from './identity.js';
 
 const NFS_MAGIC = 0x6969;
@@ -37,7 +38,7 @@ export class SiteFiles {
 
   /**
    * Returns at most `maxBytes` of a regular file, or null if it cannot be read. It is read as the site's user, so that
-   * its mode does not matter and no link leads to a file of another site.
+   * its mode does not matter and no link leads to a file of another site, or into the site's mailboxes.
    */
   read(path: string, maxBytes: number): string | null {
     const fd = this.asOwner(() => openIfAllowed(path));
@@ -81,7 +82,7 @@ export class SiteFiles {
 
   private asOwner<Result>(work: () => Result): Result {
     const uid = statSync(this.home, NO_THROW)?.uid ?? 0;
-    return runAs(uid === 0 ? currentIdentity() : { uid, gid: uid }, work);
+    return runAs(uid === 0 ? currentIdentity() : { uid, gid: NO_MAIL_GROUP, groups: [uid] }, work);
   }
 }
 
