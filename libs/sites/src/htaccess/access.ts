@@ -8,9 +8,9 @@ export const ANYBODY = null;
 type Admits = (scope: Scope | typeof ANYBODY) => boolean;
 
 /**
- * Whether a visitor gets in. Null where a section says nothing, and so inherits. A line that refuses some visitors is
- * applied, and so is one that admits host names. Any other line that admits only some admits nobody, because neighbours
- * on the same node could often satisfy it.
+ * The tests that decide whether a section admits a visitor. A test is null if the section has no such lines, and then
+ * the outer section's test applies. Lines that refuse some visitors are applied, and so are lines that admit host names.
+ * Any other line that admits only some visitors admits nobody, because other sites on the node could often satisfy it.
  */
 export interface Access {
   /** By `Order`, `Allow` and `Deny`. */
@@ -29,7 +29,7 @@ const listValues = (directive: Directive): string[] =>
     .split(' ')
     .slice(1)
     .filter((word) => word !== '');
-/** A `%` starts an expression. */
+/** Matches a `Require` with host names. A line with `%` has an expression instead, which is not evaluated. */
 const BY_NAMES = /^(host|forward-dns) [^%]*$/;
 
 export const isAccessDirective = (directive: Directive): boolean =>

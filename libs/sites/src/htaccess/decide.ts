@@ -14,7 +14,7 @@ export interface Decision {
   readonly doubt?: HtaccessNote | undefined;
 }
 
-/** A section that applies to the request. If that is not certain, it can only close. */
+/** A section that applies to the request, or may apply. An uncertain section can refuse the request, but not admit it. */
 interface Applying {
   readonly section: Section;
   readonly rules: HtaccessRules;

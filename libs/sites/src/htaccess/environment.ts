@@ -11,7 +11,7 @@ export interface EnvSetting {
 
 const ATTRIBUTES = /^(remote_(addr|host)|server_addr|request_(method|uri))$/i;
 
-/** Returns null for any other line. */
+/** Compiles a `SetEnvIf` or a related line. Returns null for any other directive. */
 export function compileEnvSetting({ name, args }: Directive): EnvSetting | null {
   if (!/^(setenvif|browsermatch)(nocase)?$/.test(name)) return null;
   const [attribute = '', source = '', ...settings] = name.startsWith('browser') ? ['User-Agent', ...args] : args;
@@ -24,7 +24,7 @@ export function compileEnvSetting({ name, args }: Directive): EnvSetting | null 
   return { test: (scope) => pattern?.test(read?.(scope) ?? '') ?? null, values: new Map(values) };
 }
 
-/** The last line that matches decides. */
+/** Returns the value of a variable for this request. If several matching lines set it, the last one decides. */
 export function readEnv(settings: readonly EnvSetting[], name: string, scope: Scope): ReturnType<Scope['readEnv']> {
   for (const { test, values } of settings.toReversed()) {
     const isMatch = values.has(name) && test(scope);

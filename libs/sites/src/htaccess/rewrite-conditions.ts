@@ -47,7 +47,7 @@ type Comparison = (value: string, scope: Scope, captures: Captures) => boolean;
 function compileComparison(source: string, isCaseless: boolean, keepsCaptures: boolean): Comparison | null {
   if (/^-[fsFd]$/.test(source))
     return (value, { read }) => read(`KIND:${value}`) === (source === '-d' ? 'directory' : 'file');
-  // Links count as what they lead to.
+  // The checker follows symbolic links, so a test for a link is never true.
   if (/^-[lLh]$/.test(source)) return () => false;
   if (/^([<>].|-[xU]$|-(eq|ne|[gl][et]).)/.test(source)) return null;
   if (/^=./.test(source)) {

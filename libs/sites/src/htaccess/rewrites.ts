@@ -107,7 +107,10 @@ function matchRewrite(rewrite: Rewrite, subject: string, scope: Scope): [Truth, 
   return [areMet !== false && match === undefined ? null : areMet, captures];
 }
 
-/** The index file stays, because nginx does not apply the rule and would have no other page for the directory. */
+/**
+ * Whether a rule keeps visitors from the requested file. An index file is never hidden, because nginx does not follow
+ * the rewrite and would have no other page for the directory.
+ */
 function hidesFile({ directive, diversion }: Rewrite, directory: string, { file, kind }: Scope): boolean {
   if (kind !== 'file' || file === `${directory}index.php` || file.startsWith(`${directory}.well-known/`)) return false;
   if (diversion !== null) return !file.startsWith(diversion);

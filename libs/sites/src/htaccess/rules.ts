@@ -35,7 +35,7 @@ export interface Section {
   readonly access: Access;
   /** The `Redirect` lines with an error status. */
   readonly refusals: readonly { readonly test: Test; readonly doubt: HtaccessNote | undefined }[];
-  /** Ends with the last rule that can refuse a request, or else with the last one that stops. */
+  /** The rewrite rules up to the last one that can refuse a request. Without such a rule, up to the last that stops. */
   readonly rewrites: readonly Rewrite[];
   readonly handlers: readonly HandlerLine[];
   readonly turnsPhpOff: boolean;
@@ -226,7 +226,10 @@ class Compiler {
   }
 }
 
-/** `branches` has the conditions of the `<If>` and `<ElseIf>` sections before this one, and gets its own. */
+/**
+ * Returns the place inside the section that `start` opens. `branches` has the conditions of the `<If>` and `<ElseIf>`
+ * sections before this one, and this function adds the section's own condition to it.
+ */
 function enter(start: Directive, outer: Place, branches: (Test | null)[]): Place {
   const isFiles = start.name.startsWith('<files');
   const own = isFiles ? compileFileTest(start) : compileBranchTest(start);
