@@ -220,6 +220,14 @@ describe.runIf(process.getuid?.() === 0)('restoring files', { timeout: 300_000 }
     });
   });
 
+  it('leaves the mail out of a copy, which the programs of the site can read, and says so', async () => {
+    const summary = await rig.restore({ site: 'shop', day: DAY, replaces: false });
+    const [copy = ''] = /restored-[\w-]+/.exec(summary) ?? [];
+    expect(await readdir(`${home}/${copy}`)).toEqual(['html', 'logs', 'special']);
+    expect(summary).toContain('The copy has no mail');
+    expect(await rig.restore({ site: 'blog', day: DAY, replaces: false })).not.toContain('mail');
+  });
+
   it.each([
     [{ day: '2020-12-17' }, 'There is no backup of shop on main from 2020-12-17 or earlier.'],
     [{ day: '2020-12-19' }, 'The backup of 2020-12-18 has no site shop.'],

@@ -23,6 +23,7 @@ export interface SiteRestore extends SiteOnStore {
   /**
    * Which restored files replace the site's current files. The replaced files are kept. `pages` replaces the `html`
    * directory, and `mail` adds lost messages. `home` does both, and restores the other entries that the site has lost.
+   * `nothing` puts a copy of everything but the mail next to the current files.
    */
   readonly replaces: 'nothing' | RestoredFiles | 'home';
   /** Narrows the pages to these paths below the site's directory. None of them may be inside another. */
@@ -50,6 +51,8 @@ export interface RestoredSite {
 }
 
 const NAMESAKE = 'Warning: these files belonged to an earlier site of the same name.';
+const NO_MAIL =
+  'The copy has no mail, because the programs of the site could read it there. "directorate backups restore --only-mailbox" returns deleted messages.';
 export const INCOMPLETE =
   'Warning: this backup lacks files of the site that could not be read. An earlier one may have them.';
 
@@ -61,7 +64,9 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
   const home = `${root}/${site}`;
   const date = formatLocalDay(at);
   const needed = listNeededPaths(wanted, home);
-  const measured = await measurePaths(source, [...needed.keys()]);
+  // Only the site's own `mail` is hidden from its programs and upload accounts, so a copy must not have one.
+  const without = replaces === 'nothing' ? [`${home}/mail`] : [];
+  const measured = await measurePaths(source, [...needed.keys(), ...without], without[0]);
   const owner = measured.found.get(home)?.uid ?? (await readOwners(source, root))[site];
   if (owner === undefined || (owner !== uid && wanted.acceptsNamesake !== true)) {
     const hint = 'The site may have been created later, or had another name. Try a later backup.';
@@ -71,7 +76,7 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
     if (lack !== null && !measured.found.has(path))
       throw new RestoreRefused('not-found', `The backup of ${date} has no ${lack} Nothing was changed.`);
   }
-  return fetchFiles(source, wanted, measured, async ({ copy, notes }) => {
+  return fetchFiles(source, wanted, { ...measured, without }, async ({ copy, notes }) => {
     const suffix = `${date}-${randomBytes(4).toString('hex')}`;
     const folder = `${home}/restored-${suffix}`;
     await wanted.beforeReplacing?.();
@@ -85,7 +90,8 @@ export async function restoreSite(wanted: SiteRestore): Promise<RestoredSite> {
         : await moveIntoPlace(wanted, folder, mail, suffix).finally(() => removeCopy(uid, folder));
     await syncStore(root);
     const warnings = [...(owner === uid ? [] : [NAMESAKE]), ...(incomplete.includes(site) ? [INCOMPLETE] : [])];
-    return { at, ...placed, notes: [...warnings, ...notes] };
+    const omissions = without.some((path) => measured.found.has(path)) ? [NO_MAIL] : [];
+    return { at, ...placed, notes: [...warnings, ...omissions, ...notes] };
   });
 }
 
