@@ -8,8 +8,8 @@ import type { BackupCredentials, BackupLocation, DestinationTest, RecoveryKit } 
 import { ResticProgram } from '#libs/host';
 import { freePort } from '#libs/testing';
 import { createEd25519Key } from '#libs/uploads';
+import { renewCredentials } from '../../apps/manager/src/backup/repository/renew-credentials.js';
 import { deriveNextCredentials } from '../../apps/manager/src/fleet/backups/next-credentials.js';
-import { renewKit } from '../../apps/manager/src/recover/renew-kit.js';
 import { systemClock } from '../../apps/node-agent/src/shared/clock.js';
 import { changeCredentials } from '../../apps/node-agent/src/sites/backups/destination/change-credentials.js';
 import { testDestination } from '../../apps/node-agent/src/sites/backups/destination/test-destination.js';
@@ -92,7 +92,7 @@ async function expectRotation(location: BackupLocation): Promise<void> {
     [],
     all,
   ]);
-  expect(await renewKit(kit, rig.state.path)).toMatchObject(next);
+  expect(await renewCredentials(kit, rig.state.path)).toMatchObject(next);
   await rig.useClusterDestination({ ...section, ...next });
   await expectRestore();
 }
@@ -160,7 +160,7 @@ describe('a directory', SLOW, () => {
     const { section, kit, old, next } = await prepareRotation(folder());
     const present = deriveNextCredentials({ ...kit, ...next });
     const formerPasswords = [password, next.password];
-    expect(await renewKit({ ...kit, ...present, formerPasswords }, rig.state.path)).toMatchObject({
+    expect(await renewCredentials({ ...kit, ...present, formerPasswords }, rig.state.path)).toMatchObject({
       password,
       formerPasswords: [next.password, present.password],
     });
@@ -175,7 +175,16 @@ describe('a directory', SLOW, () => {
   it('is recovered with the new password if the cluster was lost during the change', async () => {
     const { kit, old, next, change } = await prepareRotation(folder());
     await change('add');
-    expect(await renewKit(kit, rig.state.path)).toMatchObject({ ...next, formerPasswords: [password], replaced: old });
+    expect(await renewCredentials(kit, rig.state.path)).toMatchObject({
+      ...next,
+      formerPasswords: [password],
+      replaced: old,
+    });
+  });
+
+  it('is not taken to have a new password if no node has ever tested it', async () => {
+    const kit = { location: folder(), password, managerPassword: 'the password of the manager' } as RecoveryKit;
+    await expect(renewCredentials(kit, rig.state.path)).rejects.toThrow('There is no repository');
   });
 
   it('reports that neither password opens it', async () => {

@@ -6,7 +6,9 @@ import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { ManagerRepository } from '../../../apps/manager/src/backup/repository/manager-repository.js';
 import { restore } from '../../../apps/manager/src/backup/restore/restore.js';
+import { renewRestoredCredentials } from '../../../apps/manager/src/backup/restore/restored-credentials.js';
 import { requestFileOf } from '../../../apps/manager/src/fleet/backups/destination-record.js';
+import { deriveNextCredentials } from '../../../apps/manager/src/fleet/backups/next-credentials.js';
 import { installedSite } from '../../../apps/manager/src/installation/site.js';
 import { SEALED } from '../../../apps/manager/src/platform/secrets/seal-mark.js';
 import { SecretCipher } from '../../../apps/manager/src/platform/secrets/secret-cipher.js';
@@ -199,6 +201,57 @@ describe("the manager's backup at the cluster's destination", { timeout: 300_000
     const restored = await TestDatabase.connect(newStores.postgres.url);
     const optOuts = await restored.rows('SELECT number FROM sms.opt_out').finally(() => restored.close());
     expect(optOuts).toEqual([{ number: '447700900001' }]);
+  });
+
+  it('finds the credentials that have replaced its own when it is restored on a new host', async () => {
+    const newStores = await Stores.start();
+    onTestFinished(() => newStores.stop());
+    const newManager = await TestManager.start(newStores);
+    await newManager.stop();
+    const file = join(newStores.dir, 'old.backup');
+    await repository.fetch((await repository.list())[0]?.id ?? '', file);
+
+    const location = { kind: 'folder', path: disk } as const;
+    const deriveNext = (password: string): string =>
+      deriveNextCredentials({ location, password, managerPassword: PASSWORDS['_manager'] }).password;
+    const formerPasswords = [PASSWORDS['_cluster'], deriveNext(PASSWORDS['_cluster'])];
+    const password = deriveNext(formerPasswords[1]!);
+    await writeFile(join(newStores.dir, 'password'), password);
+    await restic('_cluster', 'key', 'passwd', '--new-password-file', join(newStores.dir, 'password'));
+
+    async function restoreByCommand(): Promise<{ printed: string; password: unknown; formerPasswords: unknown[] }> {
+      const { postgres, redis } = newStores;
+      const { config } = newManager;
+      const env = { DATABASE_URL: postgres.url, REDIS_URL: redis.url, DIRECTORATE_STATE_DIR: config.stateDir };
+      const { stdout } = await run(process.execPath, [MANAGER, 'restore', file], { env });
+      const restored = await TestDatabase.connect(postgres.url);
+      const [row] = await restored
+        .rows<{ password: string; former_passwords: string[] }>('SELECT * FROM backup_destination')
+        .finally(() => restored.close());
+      const decrypt = (text: string) => new SecretCipher(config).decrypt(text.slice(SEALED.length));
+      const former = await Promise.all(row!.former_passwords.map(decrypt));
+      return { printed: stdout, password: await decrypt(row!.password), formerPasswords: former };
+    }
+
+    await rename(disk, `${disk}.unmounted`);
+    const unmounted = await restoreByCommand().finally(() => rename(`${disk}.unmounted`, disk));
+    expect(unmounted).toMatchObject({ password: PASSWORDS['_cluster'], formerPasswords: [] });
+    expect.soft(unmounted.printed).toMatch(/Warning: .*disk of root.*Check that its disk is mounted/s);
+    const mounted = await restoreByCommand();
+    expect(mounted).toMatchObject({ password, formerPasswords });
+    expect(mounted.printed).toContain('were replaced after this backup');
+
+    // The backup of release 0.4 lacks these columns until it is migrated.
+    const old = await TestDatabase.connect(newStores.postgres.url);
+    const cipher = new SecretCipher(newManager.config);
+    await old.rows('ALTER TABLE backup_destination DROP former_passwords, DROP former_credentials');
+    await old.rows('UPDATE backup_destination SET password = $1', [
+      SEALED + (await cipher.encrypt(formerPasswords[0]!)),
+    ]);
+    await renewRestoredCredentials(newManager.config, () => undefined);
+    const [row] = await old.rows<{ password: string }>('SELECT password FROM backup_destination');
+    await old.close();
+    expect(await cipher.decrypt(row!.password.slice(SEALED.length))).toBe(password);
   });
 
   it('does not bring back credentials that were replaced after it', async () => {

@@ -8,6 +8,7 @@ import { backUp } from './back-up.js';
 import { readPassphrase } from './passphrase.js';
 import { backupReport, restoreReport } from './report.js';
 import { forgetFormer, restore, undoRestore } from './restore/restore.js';
+import { renewRestoredCredentials } from './restore/restored-credentials.js';
 import { exchangeSettings, restoreSettings } from './restore/restored-settings.js';
 import { UnitSandbox } from './repository/unit-sandbox.js';
 import { runScheduled, SCHEDULED_STEPS } from './run-scheduled.js';
@@ -110,7 +111,10 @@ export async function runRestore(args: readonly string[]): Promise<number> {
   await restoreSettings(site, await ownerOf(config.stateDir), restored.files.settings);
   // The commands queued in Redis belong to the state from before the restore, so restart Redis to drop them.
   if ((await unitState(site, REDIS_UNIT)) === 'active') await systemctl(site, 'restart', REDIS_UNIT);
-  return print(restoreReport(restored));
+  printLine(restoreReport(restored));
+  // This comes last, so that an admin can interrupt the wait for an unreachable destination without harm.
+  await renewRestoredCredentials(config, printLine);
+  return 0;
 }
 
 function print(text: string): number {

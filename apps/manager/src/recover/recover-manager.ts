@@ -17,6 +17,7 @@ import { forgetPassword } from '../setup/first-log-in.js';
 import { createJoinOffer } from '../setup/own-agent.js';
 import type { PrintLine } from '../setup/print-line.js';
 import { decideCluster, type Terminal } from '../setup/questions.js';
+import { renewCredentials } from '../backup/repository/renew-credentials.js';
 import { forgetFormer, restore, restoreOptOuts } from '../backup/restore/restore.js';
 import { restoreSettings } from '../backup/restore/restored-settings.js';
 import { adaptDatabase } from './database/adapt-database.js';
@@ -29,7 +30,6 @@ import { type LostCluster, readLostCluster } from './plan/lost-cluster.js';
 import { decideAddresses } from './plan/new-addresses.js';
 import { planOwnAddresses } from './plan/own-addresses.js';
 import { refuseSurvivors } from './plan/survivors.js';
-import { renewKit } from './renew-kit.js';
 
 export interface Recovery {
   readonly site: Site;
@@ -57,7 +57,8 @@ export async function recoverManager(recovery: Recovery): Promise<AdaptedRecord 
   await mkdir(site.settingsDir, { recursive: true });
   await mkdir(directory, { recursive: true, mode: 0o700 });
   try {
-    const kit = await renewKit(recovery.kit, directory);
+    // If no credentials work, the kit stays as it is, and fetching the manager's backup reports the fault.
+    const kit = { ...recovery.kit, ...(await renewCredentials(recovery.kit, directory).catch(() => null)) };
     return await loadAndAdapt({ ...recovery, kit }, await fetchManagerBackup(kit, options, directory, print), nodeId);
   } finally {
     await rm(directory, { recursive: true, force: true });

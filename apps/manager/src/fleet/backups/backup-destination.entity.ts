@@ -70,10 +70,14 @@ export class BackupDestinationEntity extends VersionedEntity {
 type Cipher = Pick<SecretCipher, 'decrypt'>;
 export type DecryptedDestination = Pick<RecoveryKit, 'location' | 'password' | 'managerPassword'>;
 
-export interface RenewedKit extends RecoveryKit {
+export type KnownCredentials = DecryptedDestination & Pick<RecoveryKit, 'formerPasswords'>;
+
+export interface RenewedCredentials extends BackupCredentials, Pick<RecoveryKit, 'formerPasswords'> {
   /** Former credentials that still work at the destination. */
   readonly replaced?: BackupCredentials;
 }
+
+export type RenewedKit = RecoveryKit & RenewedCredentials;
 
 export async function readDestinationRow(tx: EntityManager): Promise<BackupDestinationEntity | undefined> {
   const [row] = await readEntities(tx, BackupDestinationEntity, 'LIMIT 1');
@@ -102,28 +106,46 @@ export async function recordIfCredentialHolder(tx: EntityManager, nodeId: string
 }
 
 /**
- * Enables backups with the location and credentials of a recovery kit. The lost nodes no longer count as holders, so that
- * the recovery does not replace these credentials at once.
+ * Returns null if no destination was ever set. The database may come from the backup of an earlier release and not be
+ * migrated yet, so the table or `former_passwords` can be missing.
  */
+export async function readKnownCredentials(
+  tx: Pick<EntityManager, 'query'>,
+  cipher: Cipher,
+): Promise<KnownCredentials | null> {
+  const tables = await tx.query<unknown[]>(`SELECT WHERE to_regclass('backup_destination') IS NOT NULL`);
+  if (tables.length === 0) return null;
+  const [row] = await tx.query<(DecryptedDestination & { formerPasswords: string[] })[]>(
+    `SELECT location, password, manager_password AS "managerPassword",
+       coalesce(to_jsonb(destination) -> 'former_passwords', '[]') AS "formerPasswords"
+     FROM backup_destination destination WHERE location IS NOT NULL`,
+  );
+  if (row === undefined) return null;
+  return { ...(await decryptDestination(row, cipher)), formerPasswords: await decryptFormerPasswords(row, cipher) };
+}
+
+/** Saves the credentials that open the destination. It skips the columns that an unmigrated database lacks. */
 export async function writeBackupCredentials(
   tx: Pick<EntityManager, 'query'>,
   cipher: Pick<SecretCipher, 'encrypt'>,
-  kit: RenewedKit,
+  renewed: RenewedCredentials,
 ): Promise<void> {
-  const { location, password } = await encryptCredentials(kit, cipher);
-  const plain = kit.location;
+  const { location: plain, replaced, formerPasswords = [] } = renewed;
+  const { location, password } = await encryptCredentials(renewed, cipher);
+  const values = {
+    location,
+    password,
+    ...(location.kind === 'sftp' && { ssh_private_key: location.privateKey }),
+    ...(plain.kind === 'sftp' && { ssh_public_key: readEd25519PublicKey(plain.privateKey) }),
+    former_credentials: replaced === undefined ? null : await encryptCredentials(replaced, cipher),
+    former_passwords: await Promise.all(formerPasswords.map((former) => encrypt(former, cipher))),
+  };
+  const [row = {}] = await tx.query<object[]>('SELECT * FROM backup_destination');
+  const written = Object.entries(values).filter(([column]) => column in row);
+  const assignments = written.map(([column], index) => `${column} = $${index + 1}`).join(', ');
   await tx.query(
-    `UPDATE backup_destination SET location = $1, password = $2, ssh_private_key = coalesce($3, ssh_private_key),
-       ssh_public_key = coalesce($4, ssh_public_key), holder_ids = '{}', next_holder_ids = '{}',
-       former_credentials = $5, former_passwords = $6, is_enabled = true, warnings = '{}', revision = revision + 1`,
-    [
-      location,
-      password,
-      location.kind === 'sftp' ? location.privateKey : null,
-      plain.kind === 'sftp' ? readEd25519PublicKey(plain.privateKey) : null,
-      kit.replaced === undefined ? null : await encryptCredentials(kit.replaced, cipher),
-      await Promise.all((kit.formerPasswords ?? []).map((former) => encrypt(former, cipher))),
-    ],
+    `UPDATE backup_destination SET ${assignments}, revision = revision + 1`,
+    written.map(([, value]) => value),
   );
 }
 
@@ -169,6 +191,6 @@ export async function decryptDestination(
 }
 
 export const decryptFormerPasswords = (
-  { formerPasswords }: BackupDestinationEntity,
+  { formerPasswords }: Pick<BackupDestinationEntity, 'formerPasswords'>,
   cipher: Cipher,
 ): Promise<string[]> => Promise.all(formerPasswords.map((text) => decrypt(text, cipher)));

@@ -32,6 +32,10 @@ export function adaptDatabase(
     await moveAddresses(tx, plan, host);
     // The backups may have moved, or have new credentials, since this one was made.
     await writeBackupCredentials(tx, new SecretCipher(config), kit);
+    // The lost nodes no longer count as holders, so that the recovery does not replace these credentials at once.
+    await tx.query(
+      `UPDATE backup_destination SET is_enabled = true, warnings = '{}', holder_ids = '{}', next_holder_ids = '{}'`,
+    );
     await new AuditService(new Transactor(tx.dataSource), new SystemClock()).append(tx, {
       actor: SYSTEM_ACTOR,
       action: 'cluster.recover',
