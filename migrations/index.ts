@@ -116,6 +116,7 @@ import { UnprovenDomains1800070000000 } from './1800070000000-unproven-domains.j
 import { MailboxGenerations1800070001000 } from './1800070001000-mailbox-generations.js';
 import { BackupCredentials1800090000000 } from './1800090000000-backup-credentials.js';
 import { WebmailErasures1800090001000 } from './1800090001000-webmail-erasures.js';
+import { AbandonedDestination1800090002000 } from './1800090002000-abandoned-destination.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -237,4 +238,5 @@ export const MIGRATIONS = [
   MailboxGenerations1800070001000,
   BackupCredentials1800090000000,
   WebmailErasures1800090001000,
+  AbandonedDestination1800090002000,
 ];

@@ -287,6 +287,33 @@ describe('the backup destination', () => {
       await enableWith('NEW');
       await expect.poll(listAlarms, PATIENT).not.toContain('backup-credentials');
     });
+
+    it('lets the admin give up a lost destination until backups are enabled again', { timeout: 400_000 }, async () => {
+      Object.assign(first.report, { agentVersion: '0.5.0' });
+      await cli('backups enable /mnt/lost --wait');
+      await expect
+        .poll(
+          () => cluster.manager.query('SELECT 1 FROM backup_destination WHERE former_credentials IS NOT NULL'),
+          PATIENT,
+        )
+        .toEqual([]);
+      const next = deriveNextCredentials(await saveKit());
+      await cli('backups disable --wait');
+      // Without the alarm, a repeated command gives up nothing.
+      expect(await cli('backups disable --wait')).toContain('No change was needed');
+      first.fault = 'There is no directory /mnt/lost.';
+      await removeHolder('former-4');
+      await expect.poll(listAlarms, PATIENT).toContain(first.fault);
+
+      expect(await cli('backups disable --wait')).not.toContain('No change was needed');
+      await expect.poll(listAlarms, PATIENT).not.toContain('backup-credentials');
+      expect((await saveKit()).location).toEqual(next.location);
+
+      first.fault = null;
+      await cli('backups enable /mnt/found --wait');
+      const replaced = { step: 'remove', next: { password: next.password } };
+      await expect.poll(() => first.changes.at(-1), PATIENT).toMatchObject(replaced);
+    });
   });
 
   it('has an agent that knows no months keep all their days', async () => {

@@ -62,6 +62,10 @@ export class BackupDestinationEntity extends VersionedEntity {
   @Column('text', { nullable: true })
   exposedAccessKeyId!: string | null;
 
+  /** The admin has given up the disabled destination. Its credentials are not replaced until backups are enabled again. */
+  @Column('boolean', { default: false })
+  isAbandoned!: boolean;
+
   /** Null if no recovery kit with the present location and credentials was downloaded. */
   @Column('timestamptz', { nullable: true })
   kitDownloadedAt!: Date | null;

@@ -183,6 +183,7 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     steps: [
       'Do what the alarm says, such as adding an SSH key at the destination or replacing the S3 key.',
       'Download the recovery kit again: directorate backups kit FILE',
+      'If backups are disabled and the destination no longer exists, give it up: directorate backups disable',
     ],
   },
   'backup-passphrase': {

@@ -34,7 +34,8 @@ export function adaptDatabase(
     await writeBackupCredentials(tx, new SecretCipher(config), kit);
     // The lost nodes no longer count as holders, so that the recovery does not replace these credentials at once.
     await tx.query(
-      `UPDATE backup_destination SET is_enabled = true, warnings = '{}', holder_ids = '{}', next_holder_ids = '{}'`,
+      `UPDATE backup_destination SET is_enabled = true, is_abandoned = false, warnings = '{}',
+         holder_ids = '{}', next_holder_ids = '{}'`,
     );
     await new AuditService(new Transactor(tx.dataSource), new SystemClock()).append(tx, {
       actor: SYSTEM_ACTOR,

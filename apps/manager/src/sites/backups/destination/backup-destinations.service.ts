@@ -13,6 +13,7 @@ import { Transactor } from '../../../platform/database/transactor.js';
 import { assertMatches, type Precondition } from '../../../platform/http/headers/etag.js';
 import { SEALED } from '../../../platform/secrets/seal-mark.js';
 import { SecretCipher } from '../../../platform/secrets/secret-cipher.js';
+import { AlarmsService } from '../../../records/alarms/alarms.service.js';
 import { AuditService } from '../../../records/audit/audit.service.js';
 import { Announcements } from '../../../records/events/announcements.js';
 import type { DestinationTestView, SetBackupDestination } from './backup-destination.dto.js';
@@ -33,7 +34,9 @@ interface Edit {
   readonly title: string;
   /** The notice for the recipients of alarms. */
   readonly message: string;
-  readonly fields: Partial<Pick<Row, 'isEnabled' | 'location' | 'markerId' | 'warnings' | 'testedNodeIds'>>;
+  readonly fields: Partial<
+    Pick<Row, 'isEnabled' | 'isAbandoned' | 'location' | 'markerId' | 'warnings' | 'testedNodeIds'>
+  >;
 }
 
 /** Tests, saves and disables the cluster's backup destination. */
@@ -44,6 +47,7 @@ export class BackupDestinations {
     private readonly changes: ChangesService,
     private readonly tests: DestinationTests,
     private readonly audit: AuditService,
+    private readonly alarms: AlarmsService,
     private readonly announcements: Announcements,
     private readonly cipher: SecretCipher,
   ) {}
@@ -83,11 +87,31 @@ export class BackupDestinations {
       action: 'backup-destination.set',
       title: `Send backups to ${place}`,
       message: `${actor.userName} set the backup destination to ${place}.`,
-      fields: { isEnabled: true, location, markerId, warnings, testedNodeIds: tested.testers.map(({ id }) => id) },
+      fields: {
+        isEnabled: true,
+        isAbandoned: false,
+        location,
+        markerId,
+        warnings,
+        testedNodeIds: tested.testers.map(({ id }) => id),
+      },
     });
   }
 
-  disable(request: Request): Promise<ChangeResult<Row>> {
+  /**
+   * The credentials of a disabled destination are still replaced, because it still has backups. If that fails and the
+   * admin disables backups once more, the destination is given up, which clears the alarm.
+   */
+  async disable(request: Request): Promise<ChangeResult<Row>> {
+    const row = await readDestinationRow(this.transactor.reader);
+    if (row?.isEnabled === false && (await this.alarms.raised('backup-credentials')).size > 0) {
+      return this.save(request, {
+        action: 'backup-destination.disable',
+        title: 'Give up the backup destination',
+        message: `${request.actor.userName} gave up the backup destination. If it still exists, a removed node can reach its backups.`,
+        fields: { isEnabled: false, isAbandoned: true, warnings: [] },
+      });
+    }
     return this.save(request, {
       action: 'backup-destination.disable',
       title: 'Disable backups',
@@ -104,14 +128,15 @@ export class BackupDestinations {
       work: async (tx) => {
         const row = await this.lockRow(tx);
         assertMatches(precondition, row.revision);
-        const before = describeDestination(row);
-        const { location = row.location, markerId = row.markerId, isEnabled } = fields;
+        const before = describeForAudit(row);
+        const { location = row.location, markerId = row.markerId, isAbandoned = row.isAbandoned, isEnabled } = fields;
         const outdatesKit = !isDeepStrictEqual(location, row.location);
-        isChanged = outdatesKit || markerId !== row.markerId || isEnabled !== row.isEnabled;
+        isChanged =
+          outdatesKit || markerId !== row.markerId || isEnabled !== row.isEnabled || isAbandoned !== row.isAbandoned;
         if (outdatesKit) row.kitDownloadedAt = null;
         if (location !== null && !isSamePlace(row, location)) row.formerCredentials = null;
         const object = await tx.save(Object.assign(row, fields));
-        return { subject: subjectOf(row), before, after: describeDestination(object), object };
+        return { subject: subjectOf(row), before, after: describeForAudit(object), object };
       },
       announce: async (tx) => {
         const event = { type: 'backup-destination-changed', severity: 'warning', subject: EVENT_SUBJECT } as const;
@@ -151,6 +176,8 @@ export class BackupDestinations {
     return tx.findOneOrFail(BackupDestinationEntity, { where: {}, lock: { mode: 'pessimistic_write' } });
   }
 }
+
+const describeForAudit = (row: Row): object => ({ ...describeDestination(row), isAbandoned: row.isAbandoned });
 
 const generatePassword = (): string => randomBytes(32).toString('base64url');
 

@@ -52,6 +52,7 @@ export class CredentialRotation {
     const newIds = (await this.listHolders()).map(({ id }) => id).filter((id) => !row.holderIds.includes(id));
     // Plain SQL keeps the revision, because the setting has not changed.
     if (newIds.length > 0) await reader.query('UPDATE backup_destination SET holder_ids = holder_ids || $1', [newIds]);
+    if (row.isAbandoned) return null;
     const remainingIds = await selectRemaining(reader, row.holderIds);
     return { row, isDue: row.formerCredentials !== null || remainingIds.length < row.holderIds.length };
   }

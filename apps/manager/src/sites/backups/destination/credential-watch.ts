@@ -16,12 +16,15 @@ const RETRY_MAX_MS = 3_600_000;
 /** A single failure is often a running backup, which locks its repository. */
 const FAILURES_FOR_ALARM = 2;
 
+const IF_LOST =
+  'If the destination no longer exists, set another one. To do without backups, disable them, and then run "directorate backups disable" once more.';
+
 const toAlarm = (message: string, hint: string): NewAlarm => ({
   code: 'backup-credentials',
   severity: 'warning',
   subject: EVENT_SUBJECT,
   message: `A removed node can still reach the backups. ${message}`,
-  hint,
+  hint: `${hint} ${IF_LOST}`,
 });
 
 function findExposedKey({ location, exposedAccessKeyId }: BackupDestinationEntity): NewAlarm[] {
@@ -62,7 +65,7 @@ export class CredentialWatch extends BackgroundLoop {
     } catch (error) {
       this.failures += 1;
       this.retryAtMs = nowMs + Math.min(INTERVAL_MS * 2 ** this.failures, RETRY_MAX_MS);
-      const hint = 'The manager tries again at least every hour. The backups continue meanwhile.';
+      const hint = 'The manager tries again at least every hour, and does not stop the backups meanwhile.';
       if (this.failures >= FAILURES_FOR_ALARM) await this.keepAlarms([toAlarm(messageOf(error), hint)]);
     }
   }
