@@ -18,7 +18,7 @@ const TERMS = { dryRun: false } as const;
 /** A database that was removed after a backup. `sourceId` is the id under which that backup has its dump. */
 export type RevivedDatabase = Claim & { readonly sourceId: string };
 
-/** What was added for a restore, by the ids of the objects. */
+/** The databases, users and access that were added for a restore, so that they can be removed again if it fails. */
 export interface Revival {
   readonly addedIds: string[];
   /** For each user that existed already, the databases to which it got access. */
@@ -34,7 +34,10 @@ export class FormerDatabases {
     private readonly services: ServiceConditions,
   ) {}
 
-  /** `lines` has one line for each object that is restored or skipped. */
+  /**
+   * Adds the databases that the site had at `at` and has lost since. `lines` shows the user which objects are restored
+   * or skipped.
+   */
   async revive(
     tx: EntityManager,
     actor: Actor,
@@ -47,7 +50,8 @@ export class FormerDatabases {
     const before = await readObjects(tx, siteId);
     const attempt = async (label: string, work: () => Promise<void>): Promise<void> => {
       try {
-        // The savepoint takes back a half-made object.
+        // A nested transaction, so that a refusal leaves no half-created object and the other objects can still be
+        // added.
         await tx.transaction(work);
         lines.push(`Restore ${label}`);
       } catch (error) {
@@ -109,7 +113,10 @@ export class FormerDatabases {
   }
 }
 
-/** Removes what `revive` has added. It cannot be refused, and it purges no data. */
+/**
+ * Removes what `revive` has added. It makes no checks, because a failed restore must always be able to end. It purges
+ * no data.
+ */
 export async function takeBackRevival(
   tx: EntityManager,
   siteId: string,
@@ -143,7 +150,10 @@ function compareObjects(before: readonly SiteObjectEntity[], after: readonly Sit
 const findClaim = async (tx: EntityManager, { siteId, name }: FormerObject) =>
   (await readClaims(tx, 'database', [siteId])).find((claim) => claim.name === name);
 
-/** A name has one claim at a time, so the oldest one that was not purged before `at` had the name then. */
+/**
+ * Returns the id that the database of this name had at `at`, under which the backup has its dump. A name has one claim
+ * at a time, so this is the oldest claim that was not yet purged then.
+ */
 async function findClaimIdAt(
   tx: EntityManager,
   { siteId, name }: FormerObject,

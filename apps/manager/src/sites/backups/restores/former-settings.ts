@@ -43,7 +43,7 @@ export interface SettingsChanges {
 export interface SettingsPlan {
   /** Null if nothing differs. */
   readonly changes: SettingsChanges | null;
-  /** One for each change, and for each difference that stays. */
+  /** Lines for the user: one for each setting that is restored, and for each that differs but is skipped. */
   readonly lines: readonly string[];
 }
 
@@ -52,7 +52,7 @@ interface Comparison {
   readonly reports: Reports;
   readonly actor: Actor;
   readonly site: SiteEntity;
-  /** An undo returns to the settings exactly. */
+  /** An undo restores protected directories exactly as they were. Any other restore keeps the present passwords. */
   readonly isUndo: boolean;
 }
 
@@ -146,7 +146,8 @@ async function compareObjects(
 ): Promise<Pick<SettingsChanges, 'written' | 'removed'>> {
   const all = await tx.findBy(SiteObjectEntity, { siteId: site.id });
   const present = all.filter((one): one is SiteObjectEntity & SettingObject => KINDS.some((kind) => kind === one.kind));
-  // A restore never publishes a path that has a password now, and makes no former password valid for it.
+  // Directories that are protected now stay as they are, so that a restore neither makes one public nor brings back an
+  // old password.
   const isKept = ({ kind }: SettingObject): boolean => kind === 'protected-directory' && !isUndo;
   const protectedPaths = new Set(present.filter(isKept).map(pathOf));
   const removed = present.filter((one) => !isKept(one) && !former.some((other) => isSameObject(one, other)));
@@ -173,7 +174,9 @@ async function compareObjects(
   return { written, removed: removed.map(({ kind, name }) => ({ kind, name })) };
 }
 
-/** Writes planned changes. It cannot be refused, because the files that they belong to are in place by then. */
+/**
+ * Writes the planned changes without further checks. The restored files are in place by then, and need these settings.
+ */
 export async function writeSettings(
   tx: EntityManager,
   siteId: string,

@@ -17,11 +17,17 @@ const GIVEN_UP: Partial<Record<Step, string>> = {
 
 const when = (condition: unknown, ...steps: Step[]): Step[] => (condition ? steps : []);
 
-/** Single paths keep their replaced files in the site anyway, so the site need not wait for their backup. */
+/**
+ * Whether the present files are backed up while the site still runs. That is safe for single paths, because the
+ * replaced ones are also kept in the site's directory.
+ */
 const savesBeforeHold = ({ files, databases }: RestoreTerms): boolean =>
   files?.paths !== undefined && databases === null;
 
-/** The files are switched first, because that can be undone. The last step that changes something decides it all. */
+/**
+ * Returns the steps up to the one whose success makes the restore final. The files are switched before the databases
+ * are loaded, because only the switch can be undone.
+ */
 export function planSteps(terms: RestoreTerms): Step[] {
   const { files, databases } = terms;
   const saving = [...when(databases, 'save-databases'), ...when(files, 'save-files')];
@@ -33,7 +39,10 @@ export function planSteps(terms: RestoreTerms): Step[] {
   ];
 }
 
-/** Visitors must see neither restored files that may still be taken back, nor files with the wrong settings. */
+/**
+ * Chooses how the site is stopped. `paused` still serves static files. `closed` serves nothing, so that visitors see
+ * neither restored files that may still be taken back, nor files with the wrong settings.
+ */
 export const chooseHold = ({ files, databases, settings }: RestoreTerms): RestoreHold =>
   files !== null && (databases !== null || settings !== null) ? 'closed' : 'paused';
 
@@ -60,7 +69,8 @@ export function advance(
       ...when(terms.files, 'finish'),
       'release',
       ...when(terms.mail, 'mail'),
-      // A recovery uses the newest backup, which until then has the data that the user has thrown away.
+      // Back up the restored data. A recovery uses the newest backup, which would otherwise be that of the replaced
+      // data.
       ...when(terms.databases, 'resave-databases'),
       ...when(terms.files, 'resave-files'),
     ],
@@ -95,7 +105,7 @@ export function advance(
       saveProblem: 'failed',
       ...warn(`The replaced data could not be backed up, so it stays on the nodes. ${error}`),
     });
-  // Whatever the error says, the server may have accepted the new contents just before it was lost.
+  // The database server may have accepted the dumps just before the error, so `settle` asks it whether it did.
   if (step === 'load') return { ...ended, steps: ['settle'], error };
   if (step === 'mail') return goOn({ error });
   const warning = step && GIVEN_UP[step];
@@ -105,7 +115,7 @@ export function advance(
   return abort(error);
 }
 
-/** Says what the site has after the last step. */
+/** Returns the summary for the user: what was restored, or that nothing was. */
 export function describeEnd(terms: RestoreTerms, { isCommitted, savedAs, saveProblem }: RestoreProgress): string {
   const { site, backup, files, databases, settings } = terms;
   const paths = files?.paths === undefined ? 'files' : 'chosen paths';

@@ -23,7 +23,10 @@ import {
 import { isDatabaseStep, StepCommands } from './step-commands.js';
 
 const POLL_MS = 250;
-/** After a long outage, a forgotten restore must not take back days of work. */
+/**
+ * A restore fails if it has not stopped the site this long after its request. Otherwise a restore that waited through a
+ * long outage could overwrite days of newer work.
+ */
 const STOPS_WITHIN_MS = 12 * 3_600_000;
 const FIRST_RETRY_MS = 2000;
 const LAST_RETRY_MS = 300_000;
@@ -144,7 +147,10 @@ export class RestoreWatch extends BackgroundLoop {
     return this.operations.explain(operationId, WHOLE_STEP, detail, tx);
   }
 
-  /** A disaster recovery takes the settings from the manager's newest backup. A request that fails raises an alarm. */
+  /**
+   * Requests a backup of the manager, because a disaster recovery would otherwise bring back the settings from before
+   * the restore. A failure is ignored here, because it raises its own alarm.
+   */
   private async backUpManager(): Promise<void> {
     if ((await this.managerBackups.readFacts()) !== null) await this.managerBackups.request().catch(() => undefined);
   }

@@ -29,7 +29,10 @@ export class SiteHolds {
     private readonly clock: Clock,
   ) {}
 
-  /** The restored settings and the end of the hold travel in one document, so no node has one without the other. */
+  /**
+   * Stops the site or serves it again. The restored settings reach a node in the same document that ends the stop, so
+   * no node serves the restored files with the former settings.
+   */
   async begin(tx: EntityManager, restore: SiteRestore, step: HoldStep): Promise<void> {
     const { operationId, siteId, terms, progress } = restore;
     const now = this.clock.now();
@@ -40,7 +43,10 @@ export class SiteHolds {
     await this.publisher.publish(tx, operationId);
   }
 
-  /** Makes the configuration fit the data that the site ends up with. Returns notes for the user. */
+  /**
+   * Writes the restored settings, mail addresses and zones after a success, and removes the added databases after a
+   * failure. Returns notes for the user.
+   */
   private async writeConfiguration(tx: EntityManager, restore: SiteRestore, now: Date): Promise<string[]> {
     const { siteId, terms, progress } = restore;
     if (progress.isCommitted !== true) {
@@ -51,7 +57,10 @@ export class SiteHolds {
     return terms.objects === undefined ? [] : this.formerObjects.restoreDeferred(tx, terms.objects);
   }
 
-  /** Returns null while a rolling change keeps the new document from a node. */
+  /**
+   * Returns the revision of its document that each node must apply for this step, or null while a rolling change keeps
+   * that document from a node.
+   */
   async readAwaited(tx: EntityManager, { operationId }: SiteRestore): Promise<RestoreProgress['awaited'] | null> {
     if (await this.publisher.holdsBack(tx, operationId)) return null;
     const rows = await rowsOf<{ id: string; revision: number }>(
@@ -63,14 +72,15 @@ export class SiteHolds {
     return Object.fromEntries(rows.map(({ id, revision }) => [id, revision]));
   }
 
-  /** Returns null while app servers are still at work. */
+  /** Returns the outcome of the step, or null while app servers are still stopping or starting the site. */
   async readOutcome(
     { operationId, siteId, progress }: SiteRestore,
     step: HoldStep,
   ): Promise<(StepOutcome & { warnings?: string[] }) | null> {
     const { awaited, begunAt = '' } = progress;
     const servers = (await this.reports.readAll()).filter(({ roles }) => roles.includes('app-server'));
-    // A silent agent may only hang. Its node is waited for unless it is in maintenance, or the directors find it down.
+    // An agent that sends no reports may only hang, while its node still runs the site. So the restore waits for that
+    // node, unless it is in maintenance or the directors find it down.
     const hasSilent = servers.some(({ report }) => report === null);
     const lagging = hasSilent ? await this.operations.listLaggingNodes(operationId) : [];
     const behind = servers.flatMap(({ id, name, report }) => {
@@ -85,7 +95,7 @@ export class SiteHolds {
   }
 }
 
-/** Returns why a node has not given the site its state of this revision, or null if it has. */
+/** Returns why a node has not yet stopped or started the site as this revision demands, or null if it has. */
 function findObstacle(report: MachineReport, revision: number, siteId: string): string | null {
   const { siteStates, failures } = report;
   if (siteStates !== undefined && siteStates.revision >= revision)

@@ -25,11 +25,17 @@ export interface RestoreTerms {
   readonly revival?: Revival | undefined;
   /** The mail addresses and DNS zones, which are restored together with the settings. */
   readonly objects?: DeferredObjects | undefined;
-  /** Deleted messages are added after everything else has succeeded. */
+  /**
+   * The mailboxes whose deleted messages return, or null for no mail. They are added after the files and databases are
+   * in place.
+   */
   readonly mail: { readonly mailboxes?: string[] | undefined } | null;
   readonly isUndo: boolean;
   readonly isByOwner: boolean;
-  /** False if the replaced files would stay in a site that its owner has filled beyond its quota. */
+  /**
+   * Whether the replaced files may stay in the site if their backup fails. False if the site's owner restores while the
+   * site is over its quota.
+   */
   readonly mayKeepCopies: boolean;
   readonly discardsDamaged: boolean;
 }
@@ -51,11 +57,11 @@ export interface RestoreProgress {
   readonly awaited?: Readonly<Record<string, number>> | undefined;
   /** The name of the backup that has what this restore replaces. */
   readonly savedAs?: string | undefined;
-  /** Set if that backup could not be made, or lacks something. */
+  /** Set if the backup `savedAs` could not be made, or lacks something. */
   readonly saveProblem?: 'failed' | 'incomplete' | undefined;
   /** The name of the backup that has the restored data. */
   readonly resavedAs?: string | undefined;
-  /** Set once the site has the data of the backup for good. */
+  /** Set once the restored files and databases are in place. A later failure no longer takes them back. */
   readonly isCommitted?: boolean | undefined;
   /** Why the restore fails. */
   readonly error?: string | undefined;
@@ -103,7 +109,10 @@ export async function saveRestore(tx: EntityManager, restore: SiteRestore): Prom
   );
 }
 
-/** Keeps of a site's finished restores only those of the last day, which count against a grant, and the newest. */
+/**
+ * Deletes the records of a site's finished restores. Those of the last day stay, because they count against the daily
+ * limit of a grant. So does the last one that changed the site, because it can be undone.
+ */
 export async function forgetOldRestores(tx: EntityManager, siteId: string): Promise<void> {
   await tx.query(
     `DELETE FROM site_restore WHERE site_id = $1 AND NOT is_open

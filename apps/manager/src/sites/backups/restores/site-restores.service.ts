@@ -53,7 +53,7 @@ export class SiteRestores {
     private readonly clock: Clock,
   ) {}
 
-  /** The caller holds the lock `hosting`. */
+  /** Checks and plans a restore, which begins when `start` is called. The caller holds the lock `hosting`. */
   async prepare(tx: EntityManager, actor: Actor, order: Order): Promise<PreparedOrder> {
     const { site, holders, objects, databasesAt, skipped = [] } = order;
     for (const { id, name, serviceId } of holders.flatMap(({ databases }) => databases))
@@ -83,7 +83,7 @@ export class SiteRestores {
     };
   }
 
-  /** The settings belong to the files as a whole. */
+  /** Settings are restored only together with all files, because they may not fit the files that would stay. */
   private async planSettings(tx: EntityManager, actor: Actor, order: Order): Promise<SettingsPlan> {
     const { settingsAt, isUndo = false } = order;
     const { files } = this.readTerms(actor, order);

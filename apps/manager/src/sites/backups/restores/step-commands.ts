@@ -34,7 +34,7 @@ export const isDatabaseStep = (step: NodeStep): boolean =>
 
 export interface Worker {
   readonly node: ReportingNode;
-  /** Null for a step of the databases. */
+  /** The name of the site's store, or null if the step concerns the databases. */
   readonly store: string | null;
 }
 
@@ -50,7 +50,10 @@ export class StepCommands {
     private readonly clock: Clock,
   ) {}
 
-  /** Returns null while no node can carry out the step, and `gone` if none ever will. */
+  /**
+   * Finds the node that serves the data of a step. Returns null while there is none with a recent enough agent, and
+   * `gone` if the database service was removed.
+   */
   async findWorker(
     tx: EntityManager,
     { terms }: SiteRestore,
@@ -71,7 +74,7 @@ export class StepCommands {
     return node?.report?.stores?.some(({ id }) => id === store.id) === true ? ifAble(node, store.name) : null;
   }
 
-  /** Returns the id of the command. */
+  /** Queues the command for a step, and returns its id. */
   send(tx: EntityManager, restore: SiteRestore, step: NodeStep, { node, store }: Worker): Promise<string> {
     const { operationId, terms, progress } = restore;
     const command = {
@@ -108,7 +111,10 @@ export class StepCommands {
     return this.outbox.add(tx, { ...command, type: 'backup.restore-step', payload });
   }
 
-  /** Returns null while the node is still at work. A command whose data another node has taken over is given up. */
+  /**
+   * Returns the outcome of the current step, or null while its command runs. The command is cancelled if another node
+   * has taken over the data meanwhile.
+   */
   async readOutcome(
     tx: EntityManager,
     restore: SiteRestore,
@@ -118,7 +124,8 @@ export class StepCommands {
     const all = await this.commands.ofOperation(tx, operationId);
     const first = all.find(({ id }) => id === progress.commandId);
     const attempts = all.filter(({ step }) => step === first?.step);
-    // A command that was refused for its epoch has been sent again under another id.
+    // If the node refused the command because it came from an earlier manager epoch, it was sent again under another
+    // id.
     const command = attempts.find(({ outcome }) => outcome === null || !isResent(outcome));
     if (command === undefined) return { error: 'The answer of the node is no longer known.' };
     const { machineName, outcome } = command;

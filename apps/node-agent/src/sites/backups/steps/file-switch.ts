@@ -8,9 +8,12 @@ import { listNames, moveEntry, showBytePath, statEntry, toBytePath, withEntry } 
 
 /** The directory in the root of a store with one directory for each unfinished restore. Only root can enter it. */
 export const SWITCHES = '.restores';
-/** The site's mailboxes. A restore only ever adds to them. */
+/** The directory of the site's mailboxes. It is never replaced, because that would delete newer messages. */
 export const MAIL = 'mail';
-/** The manager ends every restore. Only one that it has forgotten, such as after its own restore, is left this long. */
+/**
+ * The age at which the directory of a restore counts as abandoned. The manager normally ends every restore, but it can
+ * forget one when it is restored from a backup itself.
+ */
 const ABANDONED_MS = 7 * 86_400_000;
 
 const journal = z.array(z.object({ path: z.string(), isStaged: z.boolean() }));
@@ -41,7 +44,7 @@ export class FileSwitch {
   /** Creates the empty directory of this restore. */
   async begin(): Promise<void> {
     if ((await this.readJournal()) !== null) throw new Error('The files have been switched already');
-    // This fails if the store is no longer mounted.
+    // Fail if the store is no longer mounted, so that nothing is written into its empty mount point.
     await lstat(this.home);
     await remove(this.directory);
     await mkdir(this.directory, { recursive: true, mode: 0o700 });
@@ -49,13 +52,19 @@ export class FileSwitch {
     await writeFile(`${this.directory}/site`, this.site.site);
   }
 
-  /** Takes over a copy of the site's directory that is on the same store. Null stands for an empty one. */
+  /**
+   * Moves the fetched copy of the site's directory into the directory of this restore. The copy must be on the same
+   * store. Null means that the backup has none of the wanted paths.
+   */
   async stage(copy: string | null): Promise<void> {
     await (copy === null ? mkdir(this.staged) : rename(copy, this.staged));
     await syncStore(this.directory);
   }
 
-  /** Replaces these paths, or else everything but the mail. The site must not run meanwhile. */
+  /**
+   * Replaces `paths` with the staged files, or everything but the mail if `paths` is undefined. The site must be
+   * stopped meanwhile.
+   */
   async switch(paths: readonly string[] | undefined): Promise<void> {
     await this.putBack();
     if (!(await exists(this.directory, 'staged')))
@@ -95,7 +104,7 @@ export class FileSwitch {
       if (isStaged && !(await exists(this.staged, path)) && (await exists(this.home, path)))
         await moveEntry(this.home, this.staged, path);
       if (!(await exists(this.former, path))) continue;
-      // The agent creates a missing html or tmp directory.
+      // The agent may have created an empty `html` or `tmp` directory here while the site's own was moved away.
       if (await exists(this.home, path)) await this.discard(path);
       await moveEntry(this.former, this.home, path);
     }
@@ -107,14 +116,14 @@ export class FileSwitch {
   }
 
   private async listAll(): Promise<string[]> {
-    // PHP cannot start a session without this directory.
+    // PHP cannot start a session without `tmp`, so the site keeps one even if the backup has none.
     if ((await exists(this.home, 'tmp')) && !(await exists(this.staged, 'tmp')))
       await this.makeOwn(`${this.staged}/tmp`);
     const names = new Set([...(await listNames(this.home)), ...(await listNames(this.staged))]);
     return [...names].filter((name) => name !== MAIL);
   }
 
-  /** A path whose parent no longer exists is restored together with that parent. */
+  /** Returns the entries to move for these paths. If a parent of a path no longer exists, that parent is moved. */
   private async findTargets(paths: readonly string[]): Promise<string[]> {
     const targets = new Set<string>();
     for (const path of paths.map(toBytePath)) {
@@ -153,7 +162,10 @@ export class FileSwitch {
     return journal.parse(JSON.parse(await readFile(`${this.directory}/journal`, 'utf8')));
   }
 
-  /** With a journal, a half-deleted directory would look like a half-done switch. */
+  /**
+   * Must precede the deletion of the restore's directory. If a crash left the journal in a half-deleted directory, the
+   * next attempt would take the missing files for switched ones, and move the site's files away.
+   */
   private async removeJournal(): Promise<void> {
     if (!(await exists(this.directory, 'journal'))) return;
     await syncStore(this.directory);

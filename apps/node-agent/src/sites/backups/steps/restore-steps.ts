@@ -13,7 +13,10 @@ import { FileSwitch } from './file-switch.js';
 
 const CREATION_SECONDS = 120;
 
-/** The steps that end a restore need no backup destination, so that its removal cannot leave a site half restored. */
+/**
+ * What the steps need besides the backups. With these, a restore can be finished or undone even if the backup
+ * destination was removed meanwhile.
+ */
 export interface RestoreParts extends BackupParts {
   readonly stores: () => readonly Pick<KeptStore, 'name' | 'folders'>[];
   readonly rootOf: (store: string) => string;
@@ -22,11 +25,12 @@ export interface RestoreParts extends BackupParts {
 
 /** Carries out the steps of the restores that the manager drives. */
 export function restoreStepCommands(parts: RestoreParts): Pick<CommandHandlers, 'backup.restore-step'> {
-  // Each restore checks the free space for itself alone. Its site is still served while it waits here.
+  // Restores fetch their files one at a time, because two could each pass the check for free space and together fill
+  // the store. A site is still served while its restore waits for its turn.
   const staging = new Mutex();
   return {
     'backup.restore-step': (asked, context) => {
-      // A long step must not keep the node's configuration waiting, which the next step may need.
+      // Let other commands run during this step. It can take long, and the next step may need a new configuration.
       context.releaseJob?.();
       const run = (): Promise<RestoreStepResult> =>
         asked.store === null ? runDatabaseStep(parts, asked) : runFileStep(parts, asked.store, asked);
@@ -68,7 +72,7 @@ async function runDatabaseStep(parts: RestoreParts, asked: RestoreStep): Promise
   if (step === 'settle') return { wasLoaded: await parts.databaseTransfers.settle(serviceId, restoreId) };
   const backups = requireBackups(parts.databaseBackups);
   const { sourceIds = {} } = asked;
-  // The step can overtake the document that adds a removed database again.
+  // If the restore brings back a removed database, this command can arrive before the configuration that creates it.
   const isCreated = (id: string): boolean => parts.databaseTransfers.isReady(serviceId, id);
   await until(() => Promise.resolve(Object.keys(sourceIds).every(isCreated)), CREATION_SECONDS, parts.clock);
   const selection = backups.select(asked.databaseIds);

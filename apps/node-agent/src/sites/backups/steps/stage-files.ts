@@ -7,7 +7,7 @@ import { describeMissingPath, INCOMPLETE } from '../restore-site.js';
 import type { Snapshot } from '../snapshots.js';
 import { FileSwitch, MAIL } from './file-switch.js';
 
-/** A restored session would log in again somebody who has been logged out since. */
+/** PHP's session files are not restored, because they would log in users who have logged out since the backup. */
 const SESSIONS = 'tmp/sess_*';
 
 /** Fetches the files of a restore, and changes nothing in the site. Returns sentences that the user must read. */
@@ -26,7 +26,7 @@ export async function stageFiles(
     throw new RestoreRefused('not-found', `The backup of ${formatLocalDay(at)} has no ${describeMissingPath(missing)}`);
   const files = new FileSwitch(site, restoreId);
   await files.begin();
-  // The fetched files count against the quota of the site, which is still running.
+  // The fetched files count against the site's quota. Raise it by their size, so that the running site can still write.
   await lendQuota(files.directory, { bytes: measured.bytes, files: measured.inodes });
   const warnings = incomplete.includes(site.site) ? [INCOMPLETE] : [];
   if (paths !== undefined && measured.found.size === 0) return files.stage(null).then(() => warnings);
