@@ -204,6 +204,19 @@ describe("a customer's mail domain", () => {
     await requireAccepted(own.customer.delete(path));
   });
 
+  it('does not take the mail of a server that is only named after the domain', async () => {
+    const lead = (address: string) => {
+      dns.records = [
+        { type: 'A', name: 'letters.example', data: '192.0.2.80' },
+        { type: 'MX', name: 'letters.example', data: { exchange: 'mail.letters.example' } },
+        { type: 'A', name: 'mail.letters.example', data: address },
+      ];
+      return add();
+    };
+    expect((await lead('198.51.100.1')).text).toContain('its mail goes to mail.letters.example');
+    expect((await lead('192.0.2.80')).status).toBe(200);
+  });
+
   it('is not proven by the records that a former customer has left', async () => {
     const former = await orderAccount(cluster, 'former');
     await requireAccepted(billing.patch(former.path, { spec: { state: 'terminated' } }));

@@ -4,7 +4,7 @@ import { readAddressBook } from '../../load-balancing/addresses/address-book.js'
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { describeProof, proofOf, PublicRecords } from './public-records.js';
 import type { SiteEntity } from '../model/site.entity.js';
-import { readMailService } from '../../mail/model/mail-service.entity.js';
+import { readMailService, readPublicMailAddress } from '../../mail/model/mail-service.entity.js';
 import { readMailObjects } from '../../mail/model/site-mail.js';
 
 /**
@@ -17,7 +17,8 @@ export async function assertDomainIsProven(
   site: Pick<SiteEntity, 'id' | 'virtualIp' | 'accountId'>,
 ): Promise<void> {
   const addresses = (await readAddressBook(tx)).listPublished(site.virtualIp);
-  const hostName = (await readMailService(tx))?.spec.hostName ?? '';
+  const service = (await readMailService(tx))?.spec;
+  const hostName = service?.hostName ?? '';
   const [holder, records] = [{ accountId: site.accountId, siteId: site.id }, new PublicRecords()];
   const [proofs, exchanges, published] = await Promise.all([
     records.listProofs(domain),
@@ -35,10 +36,14 @@ export async function assertDomainIsProven(
     throw refuse('its DNS records may be left from its former owner here', `To show that it is yours, ${addProof}.`);
   if (exchanges.includes(hostName)) return;
   const pointHere = `Point its MX record at ${hostName}. To prepare a move, ${addProof} instead.`;
+  const ownName = `mail.${domain}`;
+  const ofOwnName = acceptsMail && exchanges.includes(ownName) ? await records.listAddresses(ownName) : [];
   if (records.failure !== null) throw refuse(`its DNS lookup failed (${records.failure})`, pointHere);
   if (!published.some((one) => addresses.includes(one)))
     throw refuse('its DNS records do not lead here yet', pointHere);
-  const foreign = exchanges.find((exchange) => exchange !== domain && exchange !== `mail.${domain}`);
+  const here = service === undefined ? addresses : [...addresses, await readPublicMailAddress(tx, service)];
+  const isElsewhere = ofOwnName.length > 0 && !ofOwnName.some((one) => here.includes(one));
+  const foreign = exchanges.find((exchange) => exchange !== domain && (exchange !== ownName || isElsewhere));
   if (acceptsMail && foreign !== undefined) throw refuse(`its mail goes to ${foreign || 'no server'}`, pointHere);
 }
 
