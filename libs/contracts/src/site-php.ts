@@ -81,6 +81,7 @@ export const USUAL_PHP_EXTENSIONS: Readonly<Record<string, string>> = {
   zip: 'zip',
 };
 export const MAX_PHP_EXTENSIONS = 200;
+export const MAX_NAMED_MAIL_SITES = 5;
 
 /** What an app server reports about PHP and the limits of sites. */
 export const observedPhp = z.object({
@@ -97,6 +98,8 @@ export const observedPhp = z.object({
   mailProblem: line(300).optional(),
   /** How many outgoing messages wait on the node, including those of suspended sites. Absent if none do. Since 0.5. */
   waitingMails: z.int().min(0).optional(),
+  /** The waiting messages that were given up within the last day, and some of their sites. Since 0.5. */
+  undeliveredMails: z.object({ count: z.int().min(1), users: z.array(line(64)).max(MAX_NAMED_MAIL_SITES) }).optional(),
 });
 
 export type LimitHit = z.infer<typeof limitHit>;

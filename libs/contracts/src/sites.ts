@@ -28,6 +28,8 @@ export const servedSite = z.object({
   /** The login name of the site's user, which is also the name of its directory and link. */
   user: directoryName,
   uid: siteUid,
+  /** The sites of one account may use each other's domains in the From header. Known to agents since 0.5. */
+  accountId: id.optional(),
   /** The store that its files are on. */
   store: directoryName,
   domains: z.array(domainName).min(1).max(200),

@@ -2,6 +2,7 @@
 #
 # Each site has a directory. A message is a file named SECONDS.PID.NUMBER, whose first line has the sender and the
 # recipients, and whose modification time says when it is due. NAME.done lists the recipients that need no new attempt.
+# A message that is given up moves to a second directory, whose name ends in .failed.
 use strict;
 use warnings;
 use Fcntl qw(:DEFAULT);
@@ -92,6 +93,23 @@ sub mark_recipients_done {
   open my $done, '>>', "$path.done" or return;
   syswrite $done, "@recipients\n";
   $done->sync;
+}
+
+# Copies a message for the recipients that it has not reached. Moving the copy back into the spool sends it again.
+# Returns why it could not be kept, or nothing.
+sub keep_undelivered {
+  my ($spool, $path, @recipients) = @_;
+  my ($file, $sender) = open_spooled($path) or return "$!";
+  my $draft = start_draft("$spool.failed", $sender, @recipients);
+  while (!$draft->{fault}) {
+    my $length = read $file, my $part, 65536;
+    $draft->{fault} = "$!" if !defined $length;
+    last if !$length;
+    add_to_draft($draft, $part);
+  }
+  my $fault = commit_draft($draft);
+  discard_draft($draft);
+  return $fault;
 }
 
 sub remove_spooled { unlink $_[0], "$_[0].done" }

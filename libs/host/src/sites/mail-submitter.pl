@@ -1,6 +1,6 @@
 # The program that passes the sites' mail to msmtp. Sites must neither read the relay's password nor reset their own
-# count, so it runs apart from them, and recognises a site by the uid of the connection. The agent puts mail-spool.pl
-# and mail-smtp.pl before this file.
+# count, so it runs apart from them, and recognises a site by the uid of the connection. The agent puts mail-spool.pl,
+# mail-smtp.pl and mail-author.pl before this file.
 #
 # directorate-agent writes a copy of these files to the node, and overwrites changes to that copy.
 use strict;
@@ -25,15 +25,16 @@ my $RETRY_TIMEOUT = 180;
 my $REFUSALS_SECONDS = 10;
 my ($ROUND_SECONDS, $IDLE_ROUND_SECONDS) = (3, 60);
 my $DEFERRAL_SECONDS = 5 * 86400;
-my $ORPHAN_SECONDS = 30 * 86400;
+# How long undelivered mail and the mail of deleted sites is kept, and how long undelivered mail is reported.
+my ($KEEP_SECONDS, $REPORT_SECONDS) = (30 * 86400, 86400);
 my $NOBODY = 65534;
 # The exit status with which msmtp says that the relay works, but has not accepted this message.
 my $EX_DATAERR = 65;
 my $EX_IOERR = 74;
 # The exit status with which a child of this process says that it has left mail in the spool.
 my $HAS_SPOOLED = 3;
-my ($directory, $log_directory, $spool_directory, $smtp_port, $fixed_sender, $msmtp_configuration, $table_id);
-my (%sites, %signalled, @with_own_tmp, $has_spooled);
+my ($directory, $log_directory, $spool_directory, $smtp_port, $fixed_sender, $checks_authors, $msmtp_configuration, $table_id);
+my (%sites, %owner_of_domain, %signalled, @with_own_tmp, $has_spooled);
 
 sub read_file {
   open my $file, '<', $_[0] or return '';
@@ -57,11 +58,13 @@ sub load_table {
   $table_id = $id;
   (my $table, $msmtp_configuration) = split /\n\n/, read_file($table_file), 2;
   my ($head, @rows) = map { [split /\t/] } split /\n/, $table // '';
-  ($directory, $log_directory, $spool_directory, $smtp_port, $fixed_sender) = @$head if $head;
+  ($directory, $log_directory, $spool_directory, $smtp_port, $fixed_sender, $checks_authors) = @$head if $head;
   %sites = map {
-    my ($uid, $user, $id, $limit, @domains) = @$_;
-    $uid => { uid => $uid, user => $user, spool => "$spool_directory/$user.$id", limit => $limit, domains => \@domains };
+    my ($uid, $user, $id, $owner, $limit, @domains) = @$_;
+    $uid => { uid => $uid, user => $user, owner => $owner, spool => "$spool_directory/$user.$id", limit => $limit, domains => \@domains };
   } @rows;
+  %owner_of_domain = ();
+  for my $site (values %sites) { $owner_of_domain{$_} = $site->{owner} for @{ $site->{domains} } }
 }
 
 sub write_log {
@@ -108,6 +111,15 @@ sub choose_sender {
     $parent //= (grep { $domain =~ /\.\Q$_\E$/i } @domains)[0];
   }
   return "$site->{user}\@" . ($parent // $domains[0]);
+}
+
+# Takes the start of a message, which must have the whole header.
+sub check_author {
+  my ($site, $message) = @_;
+  my $length = $message =~ /^\r*\n/m ? $-[0] : length $message;
+  die "the header is too large\n" if $length >= $HEADER_BYTES;
+  my $address = $fixed_sender || "$site->{user}\@" . $site->{domains}[0] =~ s/^\*/$site->{user}/r;
+  return replace_foreign_author(substr($message, 0, $length), \%owner_of_domain, $site->{owner}, $address) . substr $message, $length;
 }
 
 # Adds to the number of recipients of the last hour. Returns false if that would exceed the limit.
@@ -230,6 +242,7 @@ sub send_or_spool {
 sub submit {
   my ($site, $arguments, $recipients, $message, $read_part) = @_;
   while (length $message < $HEADER_BYTES && defined(my $part = $read_part->())) { $message .= $part }
+  $message = check_author($site, $message) if $checks_authors;
   my ($header) = split /\n\r?\n/, $message, 2;
   $header = ($header // '') =~ s/\r//gr =~ s/\n[ \t]+/ /gr;
   $recipients //= [find_recipients($arguments, $header)];
@@ -285,7 +298,7 @@ sub retry_message {
   my ($site, $path) = @_;
   my (undef, $sender, @recipients) = open_spooled($path) or return 1;
   my $age = time - ($path =~ m{/(\d+)[\d.]+\z})[0];
-  my ($outcome, $words, $recipient, $is_kept) = '';
+  my ($outcome, $words, $recipient, $is_kept, @undelivered) = '';
   while (@recipients && $outcome ne 'failed') {
     ($outcome, $words, $recipient) = try_relay($sender, \@recipients, create_file_reader($path), "--timeout=$RETRY_TIMEOUT");
     my @decided = grep { $_ eq ($recipient // '') } @recipients;
@@ -293,8 +306,15 @@ sub retry_message {
     my %is_decided = map { $_ => 1 } @decided;
     @recipients = grep { !$is_decided{$_} } @recipients;
     $is_kept = 1, next if $outcome eq 'failed' || ($outcome eq 'deferred' && $age < $DEFERRAL_SECONDS);
-    mark_recipients_done($path, @decided) if $is_kept || @recipients;
+    if ($outcome ne 'sent') { push @undelivered, @decided }
+    elsif ($is_kept || @recipients || @undelivered) { mark_recipients_done($path, @decided) }
     write_log($site, $outcome eq 'sent' ? 'sent after waiting, recipients: ' . @decided : "not sent after waiting, to @decided: $words");
+  }
+  if (@undelivered) {
+    my $fault = keep_undelivered($site->{spool}, $path, @undelivered);
+    write_log($site, $fault ? "the message keeps waiting, because it cannot be set aside: $fault" : 'the message is kept for 30 days, and an operator can send it again');
+    if ($fault) { $is_kept = 1 }
+    elsif ($is_kept) { mark_recipients_done($path, @undelivered) }
   }
   my $longest_pause = $outcome eq 'failed' ? 30 : 900;
   my $due = time + ($age / 4 < $longest_pause ? $age / 4 : $longest_pause);
@@ -302,16 +322,20 @@ sub retry_message {
   return $outcome ne 'failed';
 }
 
-# Deletes what crashes and removed sites have left, and writes the file `waiting` for the agent. Returns the messages
-# of the sites that may send, as one list for each site. A suspended site has the limit -1.
+# Deletes expired mail and what crashes have left, and writes the files `waiting` and `undelivered` for the agent.
+# Returns the messages of the sites that may send, as one list for each site. A suspended site has the limit -1.
 sub survey_spools {
   my %site_of_spool = map { $_->{spool} => $_ } values %sites;
-  my ($report, @queues) = '';
+  my ($report, $undelivered, @queues) = ('', '');
   for my $spool (map { "$spool_directory/$_" } list_directory($spool_directory)) {
     my $site = $site_of_spool{$spool};
     for my $path (map { "$spool/$_" } list_directory($spool)) {
       my $age = time - ((stat $path)[9] // time);
-      unlink $path if $path =~ /\.draft\z/ ? $age > 3600 : !$site && $age > $ORPHAN_SECONDS;
+      unlink $path if $path =~ /\.draft\z/ ? $age > 3600 : !$site && $age > $KEEP_SECONDS;
+    }
+    if (my ($user) = $spool =~ m{([^/]+)\.\w+\.failed\z}) {
+      my $count = grep { time - ((stat "$spool/$_")[9] // 0) < $REPORT_SECONDS } list_spooled($spool);
+      $undelivered .= "$user $count\n" if $count;
     }
     rmdir($spool), next if !$site;
     my @names = list_spooled($spool) or next;
@@ -319,6 +343,7 @@ sub survey_spools {
     push @queues, [map { { uid => $site->{uid}, path => "$spool/$_", due => (stat "$spool/$_")[9] // 0 } } @names] if $site->{limit} > 0;
   }
   write_status('waiting', $report);
+  write_status('undelivered', $undelivered);
   return @queues;
 }
 

@@ -6,6 +6,7 @@ export interface MailingSite {
   readonly id: string;
   readonly user: string;
   readonly uid: number;
+  readonly accountId?: string | undefined;
   /** The mail in the spool is held while the site is suspended, or has the limit 0. */
   readonly state: ServedSite['state'];
   readonly mailsPerHour: number;
@@ -13,7 +14,7 @@ export interface MailingSite {
 }
 
 export interface SubmitterSettings {
-  /** Gets the socket `submit.sock`, the count of each site, `waiting`, and `failure` while the relay does not work. */
+  /** Gets the socket `submit.sock`, the count of each site, `waiting`, `undelivered`, and `failure` while the relay does not work. */
   readonly directory: string;
   /** Has `USER.log` for each site. */
   readonly logDirectory: string;
@@ -35,12 +36,23 @@ export function renderSubmitterTable(
   const { host, port, encryption, login, sender } = relay;
   // With the script's digest in the table, an upgrade of the agent reloads the submitter.
   const digest = createHash('sha256').update(MAIL_SUBMITTER_SCRIPT).digest('hex').slice(0, 16);
+  // The cluster's mail service has its own rules for the From header.
+  const checksAuthors = relay.ownHostName === undefined ? 1 : 0;
   const rows = [
-    [settings.directory, settings.logDirectory, settings.spoolDirectory, settings.smtpPort ?? 0, sender, digest],
-    ...sites.map(({ uid, user, id, state, mailsPerHour, domains }) => [
+    [
+      settings.directory,
+      settings.logDirectory,
+      settings.spoolDirectory,
+      settings.smtpPort ?? 0,
+      sender,
+      checksAuthors,
+      digest,
+    ],
+    ...sites.map(({ uid, user, id, accountId, state, mailsPerHour, domains }) => [
       uid,
       user,
       id,
+      accountId ?? id,
       state === 'suspended' ? -1 : mailsPerHour,
       ...domains,
     ]),
@@ -74,5 +86,6 @@ export const SENDMAIL_SCRIPT = embedFile(import.meta.url, './sendmail.pl');
 export const MAIL_SUBMITTER_SCRIPT = [
   embedFile(import.meta.url, './mail-spool.pl'),
   embedFile(import.meta.url, './mail-smtp.pl'),
+  embedFile(import.meta.url, './mail-author.pl'),
   embedFile(import.meta.url, './mail-submitter.pl'),
 ].join('\n');

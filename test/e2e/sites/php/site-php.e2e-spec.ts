@@ -282,6 +282,10 @@ describe('the mail relay', () => {
     await expect.poll(readAlarms).toEqual(['Sites cannot send mail on node-1: authentication failed']);
     await report({ php: { ...PHP, mailProblem: 'timed out', waitingMails: 3 } });
     await expect.poll(readAlarms).toEqual(['Sites cannot send mail on node-1 (waiting messages: 3): timed out']);
+    await report({ php: { ...PHP, undeliveredMails: { count: 2, users: ['shop'] } } });
+    await expect
+      .poll(readAlarms)
+      .toEqual(['Waiting mail of shop could not be delivered, and is kept on node-1 (messages: 2).']);
     await directorate('sites', 'mail-relays', 'remove', 'provider');
     expect(await readAlarms()).toEqual([]);
     await expect.poll(relay).toBeUndefined();

@@ -454,12 +454,13 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     ],
   },
   'mail-relay': {
-    meaning: "An app server cannot pass the sites' mail to the relay.",
-    effect: "PHP's mail() fails on that node, so messages such as password resets are lost.",
+    meaning: "An app server cannot pass the sites' mail to the relay, or has given up messages that waited.",
+    effect: 'Messages such as password resets wait on that node. Those that were given up are kept there for 30 days.',
     steps: [
       'If the alarm says that msmtp is missing, install the package msmtp on the node.',
       'Otherwise compare "directorate mail relays list" with the settings of your provider, and check that the node can reach that host and port.',
-      'The alarm clears when a message from each affected node has been sent.',
+      "If mail could not be delivered, read the reason in the site's PHP log. To send it again, move the files from web/mail-spool/SITE.ID.failed to web/mail-spool/SITE.ID in the agent's state directory.",
+      'The alarm clears when a message from each affected node has been sent, and a day after the last message was given up.',
     ],
   },
   'mail-service': {

@@ -44,6 +44,7 @@ const site = (name: string, change: Partial<SiteEntity> = {}): SiteEntity =>
     id: idOf(name),
     name,
     uid: 30_000,
+    accountId: null,
     domains: [`${name}.example`],
     storeId: idOf('main'),
     quotaBytes: 0,
@@ -87,6 +88,12 @@ describe(hostingSections.name, () => {
     const sections = hostingSections(VIEW);
     expect(sections.get(FILER.id)?.stores?.[0]?.clients).toEqual([{ address: '10.0.0.21', isStore: false }]);
     expect(sections.get(NODE.id)?.mounts?.[0]?.source).toMatchObject({ servers: ['10.0.0.30', '192.0.2.30'] });
+  });
+
+  it('names the account of a site, whose other domains the site may use in its mail', () => {
+    const sites = [site('shop', { accountId: idOf('anna') }), site('blog')];
+    const served = hostingSections({ ...VIEW, sites }).get(NODE.id)?.sites?.served;
+    expect(served?.map(({ accountId }) => accountId)).toEqual([idOf('anna'), undefined]);
   });
 
   it('gives other storage nodes no root access', () => {

@@ -358,6 +358,7 @@ function servedSite(site: DocumentSite, state: ServedSite['state'], store: strin
     id,
     user: name,
     uid,
+    ...(site.accountId === null ? {} : { accountId: site.accountId }),
     store,
     domains: servedNames(domains),
     state,

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readdir, readFile, rename } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { SMTPServer } from 'smtp-server';
@@ -42,11 +42,14 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
   let blog: ServedSite;
   let relay: ServedMailRelay;
   const received: { from: string; to: string[]; message: string }[] = [];
+  const unknown = new Set(['new@example.org']);
   const server = new SMTPServer({
     authOptional: true,
+    onRcptTo: ({ address }, _session, done) => done(unknown.has(address) ? new Error('No such user') : null),
     onData: (stream, { envelope: { mailFrom, rcptTo } }, done) => {
       const [from, to] = [mailFrom === false ? '' : mailFrom.address, rcptTo.map(({ address }) => address)];
-      void text(stream).then((message) => done(null, String(received.push({ from, to, message }))));
+      // msmtp sends DATA together with the recipients, and hangs up if one of them is refused.
+      void text(stream).then((message) => done(null, String(received.push({ from, to, message }))), done);
     },
   });
   const send = async (site: ServedSite, to = 'ada@example.org', headers = '', options = ''): Promise<string> =>
@@ -144,6 +147,23 @@ describe.skipIf(!canServe || !existsSync('/usr/bin/msmtp'))('mail() of a site', 
     await expect.poll(() => received.length, SOON).toBeGreaterThan(count);
     await expect.poll(readProblem, SOON).toBeUndefined();
     await expect.poll(() => send(shop).then(() => received.at(-1)?.from), SOON).toBe('all@example.net');
+  });
+
+  it('keeps and reports a waiting message that the relay refuses, so that it can be sent again', async () => {
+    const readUndelivered = () => rig.reconcile().then(() => rig.part.report().php?.undeliveredMails);
+    await useRelay({ ...relay, port: await freePort() });
+    expect(await send(shop, 'new@example.org, old@example.org')).toBe('sent');
+    await useRelay(relay);
+    await expect.poll(readUndelivered, SOON).toEqual({ count: 1, users: ['shop'] });
+    expect([received.at(-1)?.to, await readProblem()]).toEqual([['old@example.org'], undefined]);
+    unknown.clear();
+    const spool = join(rig.places.state, `mail-spool/shop.${shop.id}`);
+    for (const name of await readdir(`${spool}.failed`)) await rename(`${spool}.failed/${name}`, `${spool}/${name}`);
+    // A new configuration saves the wait for the next round.
+    await useRelay({ ...relay, sender: 'all@example.net' });
+    await expect.poll(() => received.at(-1)?.to, SOON).toEqual(['new@example.org']);
+    expect(received.at(-1)?.message).toContain('one\r\n.\r\ntwo');
+    await expect.poll(readUndelivered, SOON).toBeUndefined();
   });
 
   it("tells mail clients the name of the cluster's mail service, only for the domains whose mail it receives", async () => {

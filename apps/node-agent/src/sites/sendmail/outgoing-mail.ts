@@ -1,4 +1,4 @@
-import type { ObservedPhp, ServedMailRelay, ServedSite } from '#libs/contracts';
+import { MAX_NAMED_MAIL_SITES, type ObservedPhp, type ServedMailRelay, type ServedSite } from '#libs/contracts';
 import { renderSubmitterTable, SENDMAIL_SCRIPT, type SitePort, type WebPrograms } from '#libs/host';
 import { mailDirectoryOf, sendmailCommandOf, type WebPlaces } from '#libs/sites';
 import type { Failure } from '../../machine-state/part.js';
@@ -22,6 +22,7 @@ export class OutgoingMail {
   private relayFailure = '';
   /** The sites with waiting mail, and when their oldest message came. Held mail is never late. */
   private spools: readonly { user: string; count: number; sinceMs: number }[] = [];
+  private undeliveredMails: ObservedPhp['undeliveredMails'];
 
   constructor(
     private readonly servers: WebServers,
@@ -75,13 +76,22 @@ export class OutgoingMail {
         sinceMs: since === 'held' ? Infinity : Number(since) * 1000,
       }),
     );
+    const rows = [...(await read('undelivered')).matchAll(/^(\S+) (\d+)$/gm)];
+    const total = rows.reduce((sum, row) => sum + Number(row[2]), 0);
+    const users = rows.slice(0, MAX_NAMED_MAIL_SITES).map(([, user = '']) => user);
+    this.undeliveredMails = total === 0 ? undefined : { count: total, users };
   }
 
-  report(): Pick<ObservedPhp, 'mailProblem' | 'waitingMails'> {
+  report(): Pick<ObservedPhp, 'mailProblem' | 'waitingMails' | 'undeliveredMails'> {
     if (this.state === 'off') return {};
     const mailProblem = oneLine(this.describeProblem(), 300);
     const waitingMails = this.spools.reduce((sum, { count }) => sum + count, 0);
-    return { ...(mailProblem !== '' && { mailProblem }), ...(waitingMails > 0 && { waitingMails }) };
+    const { undeliveredMails } = this;
+    return {
+      ...(mailProblem !== '' && { mailProblem }),
+      ...(waitingMails > 0 && { waitingMails }),
+      ...(undeliveredMails && { undeliveredMails }),
+    };
   }
 
   /** Why mail cannot be sent, going by the last attempt. Empty if nothing is known to be wrong. */
@@ -89,7 +99,7 @@ export class OutgoingMail {
     if (this.state === 'lacking-msmtp') return LACK_OF_MSMTP;
     if (this.relayFailure !== '') return this.relayFailure;
     const late = this.spools.filter(({ sinceMs }) => this.clock.now().getTime() - sinceMs > LATE_MS);
-    const names = late.slice(0, 5).map(({ user }) => user);
+    const names = late.slice(0, MAX_NAMED_MAIL_SITES).map(({ user }) => user);
     return late.length === 0 ? '' : `mail has been deferred for over an hour; see the PHP log of ${names.join(', ')}`;
   }
 }

@@ -1,5 +1,5 @@
 import { X509Certificate } from 'node:crypto';
-import { chmod, mkdir, mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, mkdtemp, readdir, readFile, rename, rm, utimes, writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
@@ -194,6 +194,29 @@ describe.runIf(process.getuid?.() === 0)('the mail submitter of a node', { timeo
     await writeFile(`${root}/remote/has-space`, '');
     await expect.poll(() => listRecipients('later'), SOON).toEqual(['full@remote.example']);
     expect(await read('shop.log')).not.toContain('after waiting, to unknown@one');
+  });
+
+  it('gives a message up after five days, and keeps it for 30 more', async () => {
+    const spool = `${root}/spool/blog.${blog.id}`;
+    const daysAgo = (days: number): number => Math.floor(Date.now() / 1000) - days * 86_400;
+    await rm(`${root}/remote/has-space`, { force: true });
+    await rm(`${spool}.failed`, { recursive: true, force: true });
+    const message = 'blog@blog.example full@remote.example\nSubject: late\n\nHello\n';
+    await mkdir(spool, { recursive: true });
+    await writeFile(`${spool}/${daysAgo(6)}.1.1`, message);
+    await reboot();
+    await expect.poll(() => read('run/undelivered'), SOON).toContain('blog 1\n');
+    const [name = ''] = await readdir(`${spool}.failed`);
+    expect([await readdir(spool), await readFile(`${spool}.failed/${name}`, 'utf8')]).toEqual([[], message]);
+    for (const [days, names] of [
+      [29, [name]],
+      [31, []],
+    ] as const) {
+      await utimes(`${spool}.failed/${name}`, daysAgo(days), daysAgo(days));
+      await reboot();
+      await expect.poll(() => readFile(`${root}/run/undelivered`, 'utf8'), SOON).not.toContain('blog');
+      expect(await readdir(`${spool}.failed`).catch(() => [])).toEqual(names);
+    }
   });
 
   it('gives no mail to a server with another certificate than the pinned one', async () => {
