@@ -117,6 +117,7 @@ import { MailboxGenerations1800070001000 } from './1800070001000-mailbox-generat
 import { BackupCredentials1800090000000 } from './1800090000000-backup-credentials.js';
 import { WebmailErasures1800090001000 } from './1800090001000-webmail-erasures.js';
 import { AbandonedDestination1800090002000 } from './1800090002000-abandoned-destination.js';
+import { MovedMailDomains1800090003000 } from './1800090003000-moved-mail-domains.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -239,4 +240,5 @@ export const MIGRATIONS = [
   BackupCredentials1800090000000,
   WebmailErasures1800090001000,
   AbandonedDestination1800090002000,
+  MovedMailDomains1800090003000,
 ];

@@ -102,6 +102,8 @@ const servedMailDomain = z.object({
   domain: mailDomainName,
   /** False if another provider receives the domain's mail. Mail from the domain is signed in both cases. */
   acceptsMail: z.boolean(),
+  /** True if the MX records lead elsewhere, so that mail from the cluster must follow them. Known to agents since 0.5. */
+  hasMoved: z.boolean().optional(),
   dkimKeyPem: pem,
   /** Missing for the domain's first key. Known to agents since 0.4. */
   dkimSelector: dkimSelector.optional(),

@@ -12,6 +12,13 @@ export interface RouteEnds {
 export const toUnforwardedAddress = (mailbox: string): string =>
   `${localPartOf(mailbox)}+directorate-local@${domainOf(mailbox)}`;
 
+/** Marks a recipient in a moved domain, so that Postfix sends its mail to the domain's MX. It is removed on the way out. */
+export const MX_TAG = 'directorate-mx';
+
+export const toMxAddress = (address: string): string => `${localPartOf(address)}+${MX_TAG}@${domainOf(address)}`;
+
+export const isMxAddress = (address: string): boolean => localPartOf(address).endsWith(`+${MX_TAG}`);
+
 /** Follows the chains of forwarders as Postfix does. `routes` has no destination in a local domain that it lacks. */
 export function followRoute(routes: ReadonlyMap<string, readonly string[]>, start: string): RouteEnds {
   const visited = new Set([start]);
@@ -20,7 +27,7 @@ export function followRoute(routes: ReadonlyMap<string, readonly string[]>, star
   for (const address of visited) {
     for (const destination of routes.get(address) ?? []) {
       const keys = [destination.replace(/\+[^@]*/, ''), `${CATCH_ALL}@${domainOf(destination)}`];
-      const next = keys.find((key) => routes.has(key));
+      const next = isMxAddress(destination) ? undefined : keys.find((key) => routes.has(key));
       if (destination === address) mailboxes.push(address);
       else if (next !== undefined) visited.add(next);
       else counts.set(domainOf(address), (counts.get(domainOf(address)) ?? 0) + 1);

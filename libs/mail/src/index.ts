@@ -29,4 +29,5 @@ export { listMailNeeds, POSTFIX_MASTER } from './packages.js';
 export { MessageTrace, readQueueLine } from './postfix-output.js';
 export { checkMailDomain, checkMailHost, findUnpublishedKey } from './check/check-delivery.js';
 export { DELIVERY_STATES, DELIVERY_TOPICS, type DeliveryFinding, type SendingHost } from './check/findings.js';
+export { findMovedDomains } from './check/moved-domains.js';
 export { deriveWebmailPrefix } from './webmail-login.js';

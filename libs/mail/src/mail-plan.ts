@@ -7,6 +7,7 @@ import {
   TEST_MAILBOX,
 } from '#libs/contracts';
 import { domainOf } from './addresses.js';
+import { isMxAddress, toMxAddress } from './forwards.js';
 
 /** What the mail servers need to know about a site. */
 export interface MailSite {
@@ -69,13 +70,24 @@ export function planMail({ domains: all, ...service }: MailSection, sites: Reado
   const forwarders = accepting.flatMap(({ forwarders: own }) => own);
   const taken = new Set([...receiving, ...forwarders.map(({ address }) => address)]);
   const stopped = new Set(accepting.filter(({ site }) => !mayForward(site)).map(({ domain }) => domain));
-  const routing = planHeldRoutes(new Set([...local, service.hostName]), stopped, receiving, [
-    ...forwarders,
-    ...listRoleForwarders(service, local, taken),
-  ]);
+  const moved = new Set(accepting.filter(({ hasMoved }) => hasMoved).map(({ domain }) => domain));
+  const directed = [...forwarders, ...listRoleForwarders(service, local, taken)].map((one) => followMx(one, moved));
+  const routing = planHeldRoutes(new Set([...local, service.hostName]), stopped, receiving, directed);
   const heldDomains = all.filter(({ acceptsMail, domain }) => acceptsMail && !local.has(domain));
   return { service, domains, mailboxes, ...routing, heldDomains: heldDomains.map(({ domain }) => domain) };
 }
+
+/**
+ * Sends a forwarder's mail for moved domains to their MX. Mail that arrives for a moved domain has been passed on by
+ * that MX, such as by a spam filter, so the forwarders of these domains keep it here.
+ */
+function followMx({ address, destinations }: ServedForwarder, moved: ReadonlySet<string>): ServedForwarder {
+  if (moved.has(domainOf(address))) return { address, destinations };
+  return { address, destinations: destinations.map((one) => (moved.has(domainOf(one)) ? toMxAddress(one) : one)) };
+}
+
+const staysHere = (address: string, localDomains: ReadonlySet<string>): boolean =>
+  localDomains.has(domainOf(address)) && !isMxAddress(address);
 
 /** Forwarding to other servers is a way of sending. */
 export const mayForward = (site: Pick<MailSite, 'isSuspended' | 'recipientsPerHour'>): boolean =>
@@ -90,9 +102,9 @@ export function planHeldRoutes(
 ): Pick<MailPlan, 'routes' | 'heldAddresses'> {
   const usual = planRoutes(localDomains, mailboxes, forwarders);
   if (stoppedDomains.size === 0) return { routes: usual, heldAddresses: [] };
-  const staysHere = (destination: string): boolean => localDomains.has(domainOf(destination));
+  const isLocal = (destination: string): boolean => staysHere(destination, localDomains);
   const narrowed = forwarders.map((one) =>
-    stoppedDomains.has(domainOf(one.address)) ? { ...one, destinations: one.destinations.filter(staysHere) } : one,
+    stoppedDomains.has(domainOf(one.address)) ? { ...one, destinations: one.destinations.filter(isLocal) } : one,
   );
   const routes = planRoutes(localDomains, mailboxes, narrowed, new Set(usual.keys()));
   return { routes, heldAddresses: [...usual.keys()].filter((address) => !routes.has(address)) };
@@ -161,7 +173,7 @@ export function planRoutes(
   const routes = new Map<string, readonly string[]>(mailboxes.map((address) => [address, [address]]));
   const isReachable = (address: string): boolean => {
     const plain = address.replace(/\+[^@]*/, '');
-    if (!localDomains.has(domainOf(address)) || routes.has(plain)) return true;
+    if (!staysHere(address, localDomains) || routes.has(plain)) return true;
     return !withoutCatchAll.has(plain) && routes.has(`${CATCH_ALL}@${domainOf(address)}`);
   };
   for (let round = 0, count = -1; round < CHAIN_MAX && routes.size > count; round += 1) {

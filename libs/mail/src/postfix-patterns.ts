@@ -1,3 +1,4 @@
+import { MX_TAG } from './forwards.js';
 import type { MailPlan } from './mail-plan.js';
 import { deriveSrsSettings } from './srs.js';
 
@@ -6,6 +7,8 @@ const ATOM = `[${ATOM_CHARACTERS}]+`;
 const LABEL = '[a-z0-9]([a-z0-9-]*[a-z0-9])?';
 const DOMAIN = String.raw`${LABEL}(\.${LABEL})*`;
 const QUOTED = String.raw`"[] !#-[^-~]+"`;
+/** Only a plain address is rewritten, because Postfix would read a comma in the result as the start of another one. */
+const MX_ADDRESS = `;^([.${ATOM_CHARACTERS}]+)[+]${MX_TAG}@(${DOMAIN})$;`;
 
 /**
  * Postfix accepts many spellings of a recipient that rspamd drops, and such a recipient would escape the rules for
@@ -30,5 +33,8 @@ export function renderPostfixPatterns({ service }: MailPlan): Record<string, str
     'return-addresses': `/${srsPrefix}/ unverified-return-address@${service.hostName}\n`,
     // A message has one sender for all recipients, but a mailbox and its out-of-office reply need the original one.
     'original-senders': `/${srsPrefix}[0-9a-f]+=[0-9a-f]+=([^=]+)=(.+)@[^@]+$/ $2@$1\n`,
+    // An address that leads to itself reaches none of the forwarders of its moved domain.
+    'mx-addresses': `${MX_ADDRESS} $1+${MX_TAG}@$2\n`,
+    'untagged-addresses': `${MX_ADDRESS} $1@$2\n`,
   };
 }

@@ -9,7 +9,7 @@ import {
 } from '#libs/contracts';
 import { domainOf } from './addresses.js';
 import { listClientCertificates } from './client-names.js';
-import { toUnforwardedAddress } from './forwards.js';
+import { MX_TAG, toUnforwardedAddress } from './forwards.js';
 import { indexSenders, listListenAddresses, type MailPlan } from './mail-plan.js';
 import { BOUNCE_DAEMON_NAME, type MailPaths } from './places.js';
 import { renderPostfixPatterns } from './postfix-patterns.js';
@@ -20,7 +20,7 @@ const EXPANSION_MAX = 50;
 /** Renders the files of Postfix's configuration directory, by name. */
 export const renderPostfixFiles = (plan: MailPlan, paths: MailPaths): Record<string, string> => ({
   'main.cf': renderMain(plan, paths),
-  'master.cf': renderMaster(listListenAddresses(plan.service)),
+  'master.cf': renderMaster(plan, paths),
   domains: renderTable([
     ...plan.domains
       .filter(({ acceptsMail }) => acceptsMail)
@@ -33,6 +33,7 @@ export const renderPostfixFiles = (plan: MailPlan, paths: MailPaths): Record<str
       .filter(({ acceptsMail, site }) => acceptsMail && site.isFull)
       .map(({ domain }) => [domain, '452 4.2.2 The domain has no space for more mail']),
   ),
+  ...renderMovedDomains(plan),
   mailboxes: renderTable(plan.mailboxes.map(({ address }) => [address, 'local'])),
   routes: renderRoutes(plan),
   'blocked-recipients': renderTable(
@@ -73,6 +74,17 @@ function renderHeldRecipients({ routes, heldAddresses, heldDomains }: MailPlan):
       .filter((address) => held.has(domainOf(address)))
       .map((address) => [address, 'DUNNO'] as const),
   ]);
+}
+
+/** Tagged mail that still waits when its domain returns matches no line here, and so reaches the mailbox. */
+function renderMovedDomains({ domains, service: { relay } }: MailPlan): Record<string, string> {
+  const moved = domains.filter(({ hasMoved }) => hasMoved).map(({ domain }) => domain);
+  const transport = `mx:${relay === null ? '' : relayHostOf(relay)}`;
+  const routes = moved.map((domain) => [`/@${domain.replaceAll('.', '[.]')}$/`, transport] as const);
+  return {
+    'moved-domains': renderTable(moved.map((domain) => [domain, 'OK'])),
+    'mx-routes': `if /[+]${MX_TAG}@/\n${renderTable(routes)}endif\n`,
+  };
 }
 
 const relayHostOf = ({ host, port }: ServedMailRelay): string => `[${host}]:${port}`;
@@ -134,11 +146,11 @@ local_transport = error:5.1.1 There are no local users
 virtual_mailbox_domains = texthash:${directory}/domains
 virtual_mailbox_maps = texthash:${directory}/mailboxes
 virtual_alias_domains = $myhostname
-virtual_alias_maps = texthash:${directory}/routes, regexp:${directory}/return-addresses
+virtual_alias_maps = regexp:${directory}/mx-addresses, texthash:${directory}/routes, regexp:${directory}/return-addresses
 lmtp_generic_maps = regexp:${directory}/original-senders
 virtual_alias_expansion_limit = ${EXPANSION_MAX}
 # Each site has a name of its own for Dovecot's socket, so deliveries that hang hold up no other site.
-transport_maps = texthash:${directory}/domains
+transport_maps = regexp:${directory}/mx-routes, texthash:${directory}/domains
 lmtp_destination_concurrency_limit = 5
 recipient_delimiter = +
 propagate_unmatched_extensions =
@@ -163,7 +175,11 @@ smtpd_policy_service_default_action = DUNNO
 known_recipient = reject_non_fqdn_recipient, check_recipient_access texthash:${directory}/blocked-recipients, check_recipient_access texthash:${directory}/held-recipients, reject_unlisted_recipient, check_recipient_access texthash:${directory}/full-domains, check_policy_service unix:${paths.quotaSocket}
 # A domain in a table does not stand for its subdomains.
 parent_domain_matches_subdomains =
-smtpd_recipient_restrictions = check_recipient_access regexp:{{/^${TEST_MAILBOX}[@+]/ 550 5.1.1 User unknown}}, $known_recipient
+untagged_recipient = check_recipient_access regexp:{{/[+]${MX_TAG}@/ 550 5.1.1 User unknown}}
+smtpd_recipient_restrictions = $untagged_recipient, check_recipient_access regexp:{{/^${TEST_MAILBOX}[@+]/ 550 5.1.1 User unknown}}, $known_recipient
+# Only its new provider knows the addresses of a moved domain.
+submitted_recipient = $untagged_recipient, check_recipient_access texthash:${directory}/moved-domains, $known_recipient
+smtpd_reject_unlisted_recipient = no
 # The app servers have already checked the senders of sites.
 own_sender = reject_non_fqdn_sender, check_sasl_access inline:{${SITES_LOGIN}=OK}, reject_sender_login_mismatch
 # Some receivers refuse mail without Date or Message-ID.
@@ -180,7 +196,7 @@ const SUBMISSION = [
   'smtpd_sasl_auth_enable=yes',
   'smtpd_relay_restrictions=permit_sasl_authenticated,reject',
   'smtpd_sender_restrictions=$own_sender',
-  'smtpd_recipient_restrictions=$known_recipient',
+  'smtpd_recipient_restrictions=$submitted_recipient',
   // Nothing needs the name of a client that logs in, and a slow reverse lookup would delay its greeting.
   'smtpd_peername_lookup=no',
   // All sites of an app server come from one address.
@@ -193,9 +209,10 @@ ${address}:${MAIL_PORTS.submissions} inet n - n - - smtpd -o smtpd_tls_wrappermo
 
 /** The agent asks the service `check`, so that a flood of connections on port 25 does not look like a failure. */
 const renderMaster = (
-  addresses: readonly string[],
+  { service }: MailPlan,
+  paths: MailPaths,
 ): string => `# Written by directorate-agent; what is changed here is overwritten.
-${addresses.map(renderListeners).join('\n')}
+${listListenAddresses(service).map(renderListeners).join('\n')}
 check unix y - n - 5 smtpd -o syslog_name=check -o smtpd_milters=
 # Nothing is picked up, but "postqueue -f" fails without this service.
 pickup unix n - n - 1 pickup
@@ -209,6 +226,8 @@ trace unix - - n - 0 bounce
 flush unix n - n 1000? 0 flush
 proxymap unix - - n - - proxymap
 smtp unix - - n - - smtp
+# For moved domains. Their MX may just have returned to this server, which Postfix must not take for a loop.
+mx unix - - n - - smtp -o smtp_generic_maps=regexp:${paths.postfix}/untagged-addresses -o proxy_interfaces= -o myhostname=mx.invalid -o smtp_helo_name=${service.hostName}
 showq unix n - n - - showq
 error unix - - n - - error
 retry unix - - n - - error

@@ -1,6 +1,6 @@
-import { type ServedDkimKey, SITES_LOGIN } from '#libs/contracts';
+import { type ServedDkimKey, SITES_LOGIN, TEST_MAILBOX } from '#libs/contracts';
 import { domainOf, localPartOf } from './addresses.js';
-import { followRoute, toUnforwardedAddress } from './forwards.js';
+import { followRoute, MX_TAG, toUnforwardedAddress } from './forwards.js';
 import { indexSenders, type MailPlan } from './mail-plan.js';
 import { BOUNCE_DAEMON_NAME, DKIM_SELECTOR, type MailPaths } from './places.js';
 import { deriveSrsSettings } from './srs.js';
@@ -33,9 +33,9 @@ export function renderRspamdEntries(plan: MailPlan, paths: MailPaths): Entry[] {
   return [
     ...renderDomain(service.hostName, service.dkimKeys ?? [], ofHost),
     ['settings/service', renderService(service)],
-    ...domains.flatMap(({ domain, site, acceptsMail, dkimKeyPem, dkimSelector, nextDkimKey }): Entry[] => {
+    ...domains.flatMap(({ domain, site, acceptsMail, hasMoved, dkimKeyPem, dkimSelector, nextDkimKey }): Entry[] => {
       const keys = [{ selector: dkimSelector ?? DKIM_SELECTOR, keyPem: dkimKeyPem }, nextDkimKey ?? []].flat();
-      const settings = { acceptsMail, recipientsPerHour: site.recipientsPerHour };
+      const settings = { acceptsMail, hasMoved, recipientsPerHour: site.recipientsPerHour };
       return [...renderDomain(domain, keys, settings), [`domains/${domain}`, site.name]];
     }),
     ...renderSites(plan),
@@ -54,6 +54,8 @@ const renderService = (service: MailPlan['service']): string =>
     publicAddress: service.publicAddress ?? service.address,
     hasRelay: service.relay !== null,
     sitesLogin: SITES_LOGIN,
+    testMailbox: TEST_MAILBOX,
+    mxTag: MX_TAG,
     bounceDaemonName: BOUNCE_DAEMON_NAME,
     ...deriveSrsSettings(service),
   });
@@ -78,8 +80,8 @@ function groupByDomain<Value>(byAddress: Iterable<readonly [string, Value]>): By
 /** Names the domain that stands in for the other names of a site. Bounces need one whose mail arrives here. */
 function renderSites({ domains }: MailPlan): Entry[] {
   const chosen = new Map<string, { signingDomain: string; returnDomain?: string }>();
-  for (const { domain, site, acceptsMail } of domains) {
-    if (acceptsMail && chosen.get(site.name)?.returnDomain === undefined)
+  for (const { domain, site, acceptsMail, hasMoved = false } of domains) {
+    if (acceptsMail && !hasMoved && chosen.get(site.name)?.returnDomain === undefined)
       chosen.set(site.name, { signingDomain: domain, returnDomain: domain });
     else if (!chosen.has(site.name)) chosen.set(site.name, { signingDomain: domain });
   }

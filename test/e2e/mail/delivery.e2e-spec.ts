@@ -6,6 +6,7 @@ import { type Answer, decode, encode } from 'dns-packet';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { HostKeyWatch } from '../../../apps/manager/src/mail/delivery/host-key-watch.js';
+import { MovedDomainWatch } from '../../../apps/manager/src/mail/delivery/moved-domain-watch.js';
 import type { ApiClient } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
 import { MailNode } from '../harness/mail-node.js';
@@ -17,17 +18,20 @@ type MailRecord = Schemas['MailRecordView'];
 const PATIENT = { timeout: 30_000 };
 const HOST_NAME = 'mail.hosting.example';
 const ONE_TIME = 'good for one login';
+const SERVER_FAILURE = 2;
 const PTR: Answer = { type: 'PTR', name: '25.113.0.203.in-addr.arpa', data: HOST_NAME };
 
 let cluster: TestCluster;
 let nodes: [MailNode, MailNode, MailNode];
 let customer: ApiClient;
 let published: Answer[] = [];
+let failingName = '';
 const paths = { service: '', shop: '', blog: '' };
 const nameServer = createSocket('udp4').on('message', (bytes, { port, address }) => {
   const { id, questions = [] } = decode(bytes);
   const answers = published.filter(({ type, name }) => type === questions[0]?.type && name === questions[0].name);
-  nameServer.send(encode({ type: 'response', id, questions, answers }), port, address);
+  const flags = questions[0]?.name === failingName ? SERVER_FAILURE : 0;
+  nameServer.send(encode({ type: 'response', id, flags, questions, answers }), port, address);
 });
 
 const cli = (line: string, expected = 0): Promise<string> => runCli(cluster.manager, cluster.stores, line, expected);
@@ -176,4 +180,35 @@ describe('a DKIM key', () => {
       .poll(() => readSection()?.dkimKeys, PATIENT)
       .toEqual([{ selector: 'directorate', keyPem: PRIVATE_KEY }]);
   });
+});
+
+describe('a mail domain whose MX record leads to another provider', () => {
+  const lead = async (...exchanges: string[]) => {
+    published = [
+      { type: 'A', name: 'mail.shop.example', data: '203.0.113.25' },
+      { type: 'A', name: 'mx.provider.example', data: '198.51.100.1' },
+      ...exchanges.flatMap((value) => toAnswers({ type: 'MX', name: 'shop.example', value })),
+    ];
+    await cluster.manager.app.get(MovedDomainWatch, { strict: false }).work();
+  };
+  const listMoved = () => readSection()?.domains.flatMap(({ domain, hasMoved }) => (hasMoved ? [domain] : []));
+
+  it('is named to the mail nodes, and stays so while its DNS fails', async () => {
+    await lead(`20 ${HOST_NAME}`, '10 mx.provider.example');
+    await expect.poll(listMoved, PATIENT).toEqual(['shop.example']);
+    failingName = 'shop.example';
+    await lead(`10 ${HOST_NAME}`);
+    failingName = '';
+    expect(await cluster.manager.query('SELECT domain FROM moved_mail_domain')).toEqual([{ domain: 'shop.example' }]);
+  });
+
+  it.each([[[`10 ${HOST_NAME}`]], [['10 mail.shop.example', '20 mx.provider.example']], [[]]])(
+    'stays in the cluster again with the records %j',
+    async (records: string[]) => {
+      await lead('10 mx.provider.example');
+      await expect.poll(listMoved, PATIENT).toEqual(['shop.example']);
+      await lead(...records);
+      await expect.poll(listMoved, PATIENT).toEqual([]);
+    },
+  );
 });

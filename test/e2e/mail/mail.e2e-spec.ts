@@ -236,6 +236,12 @@ describe('a mail domain', () => {
     await cli('dns remove-record shop shop.example @ MX');
     expect(await readStatus(`/mail-domains/${ids.domain}`)).toMatchObject({ state: 'up' });
   });
+
+  it('says so while its public MX records lead to another provider', async () => {
+    await cluster.manager.query(`INSERT INTO moved_mail_domain VALUES ('shop.example')`);
+    expect(await cli('mail domains list shop')).toMatch(/degraded +Its MX records lead to another provider/);
+    await cluster.manager.query('DELETE FROM moved_mail_domain');
+  });
 });
 
 describe('a mailbox', () => {

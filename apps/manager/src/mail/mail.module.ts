@@ -21,6 +21,7 @@ import { DeliveryChecks } from './delivery/delivery-checks.js';
 import { DkimRollovers } from './delivery/dkim-rollovers.js';
 import { MailDomainDeliveryController } from './delivery/domain-delivery.controller.js';
 import { HostKeyWatch } from './delivery/host-key-watch.js';
+import { MovedDomainWatch } from './delivery/moved-domain-watch.js';
 import { MailServiceDeliveryController } from './delivery/service-delivery.controller.js';
 import { MailSections, readSiteMailDomains } from './documents/mail-sections.js';
 import { MAIL_STEPS } from './documents/mail-steps.js';
@@ -87,6 +88,7 @@ import { MailServiceWatch } from './status/mail-service-watch.js';
     DeliveryChecks,
     DkimRollovers,
     HostKeyWatch,
+    MovedDomainWatch,
     MailSections,
     MailPlacements,
     MailPlacementWatch,

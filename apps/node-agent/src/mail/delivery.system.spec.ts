@@ -10,6 +10,7 @@ import { CheckingReceiver, type JudgedMessage } from '#libs/testing';
 import { hashPassword } from '#libs/uploads';
 import { MailRig, QUEUE_UID } from '../testing/mail-rig.js';
 import { ADDRESSES } from '../testing/mail-world.js';
+import { sendTestMessage } from './test-message.js';
 
 const SOON = { timeout: 120_000, interval: 250 };
 const FIRST_START = { timeout: 360_000, interval: 500 };
@@ -53,7 +54,7 @@ const siteOf = (user: string, uid: number, domains: string[], mailsPerHour = 100
   tls: null,
   limits: { mailsPerHour },
 });
-const shop = siteOf('shop', 58_411, ['shop.example', 'alias.example', 'outsourced.example']);
+const shop = siteOf('shop', 58_411, ['shop.example', 'alias.example', 'outsourced.example', 'moved.example']);
 const blog = siteOf('blog', 58_412, ['blog.example'], 3);
 const plain = siteOf('plain', 58_413, ['plain.example', 'allowed.example']);
 const SITES = [shop, blog, plain];
@@ -83,7 +84,9 @@ const DOMAINS = [
     stale: ['unknown@remote.example'],
     copy: ['copied@remote.example'],
     away: ['travelling@remote.example'],
+    former: ['eve@moved.example'],
   }),
+  { ...domainOf(shop, 'moved.example', ['eve'], { team: ['eve@moved.example'] }), hasMoved: true },
   { ...domainOf(shop, 'outsourced.example', []), acceptsMail: false },
   domainOf(blog, 'blog.example', ['bob'], {
     '*': ['one@remote.example', 'two@remote.example'],
@@ -112,8 +115,8 @@ function listDnsOptions(): string[] {
       .filter(({ type }) => type === 'TXT')
       .map(({ name, value }) => `--txt-record=${name},${value.replace(/^.{200}/, '$&,')}`),
     `--host-record=${HOST_NAME},${ADDRESSES.mail}`,
-    ...DOMAINS.map(({ domain }) => `--mx-host=${domain},${HOST_NAME}`),
-    ...['bank', 'alias', 'plain'].map((name) => `--mx-host=${name}.example,mx.remote.example`),
+    ...['shop', 'outsourced', 'blog'].map((name) => `--mx-host=${name}.example,${HOST_NAME}`),
+    ...['bank', 'alias', 'plain', 'moved'].map((name) => `--mx-host=${name}.example,mx.remote.example`),
   ];
 }
 
@@ -471,6 +474,39 @@ describe.runIf(process.getuid?.() === 0)('the mail that leaves the cluster', { t
     });
   });
 
+  describe('for a domain that has moved to another provider', () => {
+    it('follows the MX record from a site, a mailbox and a forwarder, also to new addresses', async () => {
+      const to = ['eve@moved.example', 'new+shop@moved.example'];
+      await rig.sendAsSite(plain, `From: v@bank.example\nTo: ${to.join(', ')}\nSubject: moved 1\n\nHello\n`);
+      const fromSite = await judge('moved 1');
+      expect(fromSite).toMatchObject({ recipients: to, spf: 'pass', dmarc: 'pass' });
+      expect(await submit('terse@shop.example', 'Team@Moved.example,boss@shop.example', 'moved 2')).toMatch(ACCEPTED);
+      expect((await judge('moved 2'))?.recipients.join().toLowerCase()).toBe('team@moved.example');
+      expect(await readMailbox('boss@shop.example', 'moved 2')).not.toBe('');
+      expect(await send('friend@remote.example', 'former@shop.example', 'moved 3')).toMatch(ACCEPTED);
+      expect(await judge('moved 3')).toMatchObject({ recipients: ['eve@moved.example'], spf: 'pass' });
+    });
+
+    it('is still delivered here if another server passes it on, and is relayed for nobody', async () => {
+      expect(await send('friend@remote.example', 'team@moved.example', 'filtered')).toMatch(ACCEPTED);
+      expect(await readMailbox('eve@moved.example', 'filtered')).not.toBe('');
+      expect(await readMailbox('eve@moved.example', 'Subject: moved')).toBe('');
+      for (const to of ['new@moved.example', 'eve+directorate-mx@moved.example', '"eve+DIRECTORATE-MX"@moved.example'])
+        expect(await send('friend@remote.example', to, 'lost', '--quit-after', 'RCPT')).toMatch(/RCPT TO.*\n<\*\* 550/);
+      const tested = await sendTestMessage(rig.part.requireServedPlan(), 'moved.example', rig.tools);
+      expect(tested).toMatchObject({ isDelivered: true });
+    });
+
+    it('reaches the mailbox if the MX record has just returned', async () => {
+      await rig.apply({ ...section, domains: DOMAINS.map((one) => ({ ...one, hasMoved: one.acceptsMail })) }, SITES);
+      await rig.effects.waitForAll();
+      await rig.sendAsSite(shop, 'From: ada@shop.example\nTo: boss@shop.example\nSubject: returned\n\nHello\n');
+      expect((await readMailbox('boss@shop.example', 'returned')).match(/by mail\.hosting\.example \(Postfix\)/g)).toHaveLength(2); // prettier-ignore
+      await rig.apply(section, SITES);
+      await rig.effects.waitForAll();
+    });
+  });
+
   describe('and a message that is hard to scan', () => {
     const receive = async (rest: string, subject = 'nested') =>
       send('friend@remote.example', 'ada@shop.example', subject, ...(await asData(`From: friend@remote.example\nSubject: ${subject}\n${rest}`))); // prettier-ignore
@@ -572,6 +608,9 @@ describe.runIf(process.getuid?.() === 0)('the mail that leaves the cluster', { t
       await writeFile(`/etc/netns/${rig.world.node}/ssl/certs/ca-certificates.crt`, certificatePem);
       await rig.apply({ ...section, relay: { host: host.toUpperCase(), port: 587, encryption: 'starttls', login, sender: '' } }, SITES); // prettier-ignore
       await expect.poll(() => retry().then(() => rig.world.findReceived('relayed')), SOON).toHaveLength(1);
+      await rig.sendAsSite(shop, 'To: eve@moved.example\nSubject: by way of the relay\n\nHello\n');
+      const relayed = [expect.stringContaining('X-RcptTo: eve@moved.example')];
+      await expect.poll(() => rig.world.findReceived('by way of the relay'), SOON).toEqual(relayed);
     });
   });
 });

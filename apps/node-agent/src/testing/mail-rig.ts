@@ -107,10 +107,13 @@ export class MailRig {
     return rig;
   }
 
+  get tools() {
+    return { places: this.places, runner: new SpawnRunner(), clock: this.clock };
+  }
+
   get commands() {
-    const tools = { places: this.places, runner: new SpawnRunner(), clock: this.clock };
     const imports = new ImportDirectory(`${this.root}/imports`);
-    return { ...mailCommands(this.part, tools), ...mailImportCommands(this.part, imports, this.clock) };
+    return { ...mailCommands(this.part, this.tools), ...mailImportCommands(this.part, imports, this.clock) };
   }
 
   async close(): Promise<void> {

@@ -26,6 +26,7 @@ import { SEALED } from '../../platform/secrets/seal-mark.js';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { generationOf } from '../model/mailbox-generations.js';
 import { listMailNodes } from '../model/mail-nodes.js';
+import { readMovedDomains } from '../model/moved-domains.js';
 import { lockLaterGenerations, toReadableSection } from '../model/outdated-agents.js';
 import { readRotatedSitesPassword } from '../model/sites-login.js';
 import { MailPlacements } from '../placement/mail-placements.js';
@@ -127,8 +128,10 @@ export class MailSections {
       this.domainsBySite.set(site, domains);
     }
     const certificates = await readMailClientCertificates(tx);
+    const moved = await readMovedDomains(tx);
     return sites
       .flatMap((site) => this.domainsBySite.get(site) ?? [])
+      .map((served) => (served.acceptsMail && moved.has(served.domain) ? { ...served, hasMoved: true } : served))
       .map((served) => {
         const certificate = certificates.get(clientNameOf(served.domain));
         return certificate === undefined ? served : { ...served, certificate };

@@ -2,6 +2,7 @@ import type { EntityManager } from 'typeorm';
 import type { KindOf, SpecOf } from '#libs/kinds';
 import { groupBy } from '../../platform/common/group-by.js';
 import { readEntities } from '../../platform/database/prepared.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
 import { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import type { DkimKeys } from './dkim-keys.js';
@@ -41,6 +42,12 @@ export async function readMailObjects<Kind extends keyof ObjectsByKind>(
   const rows = siteIds.length === 0 ? [] : await readEntities(tx, SiteObjectEntity, condition, [kind, siteIds]);
   const bySiteId = groupBy(rows as ObjectsByKind[Kind][], ({ siteId }) => siteId);
   return (siteId) => bySiteId.get(siteId) ?? [];
+}
+
+export async function readAcceptingDomains(tx: EntityManager): Promise<string[]> {
+  const sql = `SELECT name FROM site_object o JOIN site_domain d ON d.site_id = o.site_id AND d.domain = o.name
+    WHERE kind = 'mail-domain' AND (spec ->> 'acceptsMail')::boolean`;
+  return (await rowsOf<{ name: string }>(tx, sql)).map(({ name }) => name);
 }
 
 /** Says why a mail domain is not served, or returns null. A domain that its site has given up may be another's by now. */

@@ -10,17 +10,20 @@ import {
   type Mailbox,
   type MailDomain,
   type MailForwarder,
+  readAcceptingDomains,
   readMailObjects,
 } from '../model/site-mail.js';
+import { readMovedDomains } from '../model/moved-domains.js';
 import type { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
 import { SiteEntity } from '../../sites/model/site.entity.js';
-import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { Clock } from '../../platform/config/clock.js';
 import { readClientNameStatuses } from './client-name-statuses.js';
 import { findAddressFault } from './mailbox-conditions.js';
 import type { MailAddressStatusView, MailDomainStatusView } from './mail-objects.dto.js';
 import { type MailCondition, MailConditions, noMailService } from '../status/mail-conditions.js';
+
+const HAS_MOVED = 'Its MX records lead to another provider, so mail from this cluster goes there too.';
 
 const down = (reason: string): ServerCondition => ({ state: 'down', reason });
 const degraded = (reason: string): ServerCondition => ({ state: 'degraded', reason });
@@ -43,14 +46,16 @@ export class MailStatuses {
     const judge = createJudge(sites, service);
     const zones = await readZonesOfSites(reader, siteIdsOf(rows));
     const clientNameOf = await readClientNameStatuses(reader, rows, service?.service.spec, this.clock.now());
+    const moved = await readMovedDomains(reader);
     return (row) => {
       const judged = judge(row);
       const isSuspended = judged.state === 'up' && sites.get(row.siteId)?.state === 'suspended';
       const condition = isSuspended
         ? degraded('The site is suspended, so it sends no mail, and nobody can log in.')
         : judged;
+      const move = moved.has(row.name) ? HAS_MOVED : null;
       const detour =
-        condition.state === 'up' && row.spec.acceptsMail ? describeOwnExchanger(row, zones, hostName) : null;
+        condition.state === 'up' && row.spec.acceptsMail ? (describeOwnExchanger(row, zones, hostName) ?? move) : null;
       const { records: ofClients, clientCertificate } = clientNameOf(row);
       const records = [...listMailRecords(row.name, row.spec, hostName), ...ofClients];
       return {
@@ -153,12 +158,6 @@ function describeStop({ state, limits }: SiteEntity): string | null {
   if (mayForward({ isSuspended, recipientsPerHour: limits.mailsPerHour ?? DEFAULT_SITE_LIMITS.mailsPerHour }))
     return null;
   return isSuspended ? 'The site is suspended' : 'The site may send no mail';
-}
-
-async function readAcceptingDomains(tx: EntityManager): Promise<string[]> {
-  const sql = `SELECT name FROM site_object o JOIN site_domain d ON d.site_id = o.site_id AND d.domain = o.name
-    WHERE kind = 'mail-domain' AND (spec ->> 'acceptsMail')::boolean`;
-  return (await rowsOf<{ name: string }>(tx, sql)).map(({ name }) => name);
 }
 
 /** An imported zone keeps its MX records, which then hide the one that leads here. */

@@ -53,12 +53,13 @@ local function read_message(task)
   local login, sender = task:get_user(), (task:get_from('smtp') or {})[1]
   local authors = task:get_from('mime') or {}
   for _, author in ipairs(authors) do author.domain = author.domain:lower():gsub('%.$', '') end
+  local rules = is_bounce(task) and bounce or login and submitted or incoming
   return {
-    rules = is_bounce(task) and bounce or login and submitted or incoming,
+    rules = rules,
     login = login and login:lower(),
     sender = sender and sender.addr ~= '' and sender or nil,
     authors = authors,
-    recipients = recipients.read(task),
+    recipients = recipients.read(task, rules ~= incoming),
   }
 end
 

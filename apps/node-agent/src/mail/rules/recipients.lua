@@ -6,28 +6,34 @@ local srs = require 'directorate-srs'
 local recipients = {}
 
 -- `forwards` has the number of outside destinations for each domain whose forwarders are used.
-local function resolve(address)
-  local domain = entries.read_domain(address.domain)
+-- `tag` is set if the mail must follow the MX records of a moved domain.
+local function resolve(address, follows_mx)
+  local domain, service = entries.read_domain(address.domain), entries.read_service()
   if not (domain and domain.acceptsMail) then return { is_outside = true, mailboxes = {}, forwards = {} } end
+  if follows_mx and domain.hasMoved and address.user:lower() ~= service.testMailbox then
+    return { is_outside = true, mailboxes = {}, forwards = {}, tag = '+' .. service.mxTag }
+  end
   local route = entries.find_by_user(domain.routes, address.user) or {}
   return { mailboxes = route.mailboxes or {}, forwards = route.forwards or {} }
 end
 
--- Returns nil if a recipient is a return address that is not valid.
-function recipients.read(task)
+-- Returns nil if a recipient is a return address that is not valid. Mail from another server stays here even if its
+-- domain has moved, because a spam filter or the former provider may have passed it on.
+function recipients.read(task, is_from_cluster)
   local list = {}
   for _, given in ipairs(task:get_recipients('smtp') or {}) do
     local is_return = srs.is_own(given)
     local address = given
     if is_return then address = srs.reverse(given) end
     if not address then return nil end
-    local recipient = resolve(address)
+    local recipient = resolve(address, is_from_cluster or is_return)
     recipient.given = srs.format_address(given.user, given.domain)
     recipient.domain = given.domain:lower()
-    if is_return then
-      recipient.original = srs.format_address(address.user, address.domain)
-      if recipient.is_outside then recipient.forwards = { { domain = recipient.domain, count = 1 } } end
+    recipient.is_return = is_return
+    if is_return or recipient.tag then
+      recipient.replacement = srs.format_address(address.user .. (recipient.tag or ''), address.domain)
     end
+    if is_return and recipient.is_outside then recipient.forwards = { { domain = recipient.domain, count = 1 } } end
     table.insert(list, recipient)
   end
   return list
@@ -39,7 +45,7 @@ function recipients.find_forwarding_domain(list)
   local domain, is_of_one_site = nil, true
   for _, recipient in ipairs(list) do
     if recipient.forwards[1] then domain = domain or recipient.domain end
-    if recipient.original or entries.read_owner(recipient.domain) ~= entries.read_owner(list[1].domain) then
+    if recipient.is_return or entries.read_owner(recipient.domain) ~= entries.read_owner(list[1].domain) then
       is_of_one_site = false
     end
   end
@@ -59,7 +65,7 @@ local function list_charges(list, source)
   for _, recipient in ipairs(list) do
     for _, forward in ipairs(recipient.forwards) do
       local owner = entries.read_owner(forward.domain) or forward.domain
-      local name = 'For ' .. (recipient.original and 'bounces' or source) .. ', the forwarders of ' .. owner
+      local name = 'For ' .. (recipient.is_return and 'bounces' or source) .. ', the forwarders of ' .. owner
       local limit = (entries.read_domain(forward.domain) or {}).recipientsPerHour or 0
       charges[name] = charges[name] or { name = name, limit = limit, count = 0 }
       charges[name].count = charges[name].count + forward.count
@@ -72,9 +78,9 @@ local function replace(task, list, is_held)
   local removed, added = {}, {}
   for _, recipient in ipairs(list) do
     local is_kept_here = is_held and recipient.forwards[1]
-    if is_kept_here or recipient.original then
+    if is_kept_here or recipient.replacement then
       table.insert(removed, recipient.given)
-      for _, address in ipairs(is_kept_here and recipient.mailboxes or { recipient.original }) do
+      for _, address in ipairs(is_kept_here and recipient.mailboxes or { recipient.replacement }) do
         table.insert(added, address)
       end
     end
@@ -82,7 +88,7 @@ local function replace(task, list, is_held)
   if removed[1] then task:set_milter_reply({ del_rcpt = removed, add_rcpt = added }) end
 end
 
--- Counts the forwards, and sends mail for return addresses to the original senders. With an `objection`, only mailboxes
+-- Counts the forwards, and replaces return addresses and those of moved domains. With an `objection`, only mailboxes
 -- get the message. If a recipient has no mailbox, the message is refused, so that its sender learns of the loss.
 function recipients.route(task, list, source, objection)
   local charges = source and list_charges(list, source) or {}

@@ -51,7 +51,8 @@ local function look_up_records(task, message)
   end
   local domain = message.sender and entries.read_domain(message.sender.domain)
   -- The address from which a relay sends is unknown, so the owner of the domain must have allowed it.
-  message.is_sender_allowed = not message.sender or service.hasRelay or (domain and domain.acceptsMail)
+  message.is_sender_allowed = not message.sender or service.hasRelay
+    or (domain and domain.acceptsMail and not domain.hasMoved)
   if message.is_sender_allowed then return end
   spf.resolve(task, function(record)
     if not record then return end
