@@ -5,7 +5,7 @@ import { HostKeyWatch } from '../../../apps/manager/src/mail/delivery/host-key-w
 import { IdempotencyService } from '../../../apps/manager/src/platform/idempotency/idempotency.service.js';
 import { DEFAULT_SPEC } from '../../../apps/manager/src/redundancy/groups/group.js';
 import { formatJoinKey } from '#libs/join-key';
-import { createCa, issueServerCertificate } from '#libs/pki';
+import { createCa, createSelfSigned, issueServerCertificate } from '#libs/pki';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
 import type { TestDatabase } from '../harness/database.js';
@@ -176,6 +176,7 @@ beforeAll(async () => {
       store,
       queueUid: 30_000,
       sitesPassword: '',
+      certificate: await createSelfSigned({ commonName: 'mail.example.net', now: new Date(), days: 2 }),
     },
   ]);
   // This row lacks a DKIM key, which the manager would otherwise add in the middle of a test.

@@ -9,7 +9,7 @@ import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators
 import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
-import { Refuses } from '../../platform/http/openapi.js';
+import { Creates } from '../../platform/http/openapi.js';
 import { DomainOwnership } from './domain-ownership.js';
 import { NamedDomain, SiteView } from './site.dto.js';
 import { SiteViews } from './site-views.js';
@@ -28,7 +28,7 @@ export class DomainOwnershipController {
   /** Marks a domain of a site as proven. Unless the caller is an operator, public DNS must show the TXT record. */
   @Post(':id/prove-domain')
   @HttpCode(202)
-  @Refuses('invalid-input', 'not-found', 'conflict')
+  @Creates('not-found', 'conflict')
   @Operates(SiteView)
   async prove(
     @CurrentActor() actor: Actor,
@@ -45,7 +45,7 @@ export class DomainOwnershipController {
   /** Takes a domain and all names in it from the sites that have them, so that another customer can get it. */
   @Post('release-domain')
   @HttpCode(202)
-  @Refuses('invalid-input', 'conflict')
+  @Creates('conflict')
   @Operates(SiteView)
   async release(
     @CurrentActor() actor: Actor,
