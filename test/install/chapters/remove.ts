@@ -2,6 +2,7 @@ import { expect, expectEqual } from '../../../lab/src/checks/expect.js';
 import type { Chapter } from '../../../lab/src/install/installation.js';
 import type { Machine } from '../../../lab/src/install/machine.js';
 import { block, command } from '../manual.js';
+import { director } from './director.js';
 import { service, VIRTUAL_IP } from './service.js';
 
 const [REMOVE_NODE = '', PURGE_AGENT = ''] = block('directorate nodes remove node-1');
@@ -27,10 +28,10 @@ async function expectNothingLeft(machine: Machine): Promise<void> {
 export const remove: Chapter = {
   name: 'remove',
   about: 'a member stays what it is; after its removal, and that of the manager, nothing is left',
-  buildsOn: [service],
+  buildsOn: [service, director],
   async run(installation, measure) {
     const { manager, nodes } = installation;
-    const [director, member] = nodes;
+    const [lastNode, member] = nodes;
     const refusal = await member.refused(PURGE_AGENT);
     expect(refusal.includes(`directorate nodes remove ${member.name}`), `apt does not say what to do: ${refusal}`);
     expect(await installation.isReady(VIRTUAL_IP), 'a refused removal took the virtual IP away');
@@ -44,9 +45,9 @@ export const remove: Chapter = {
     await manager.run('apt purge directorate-manager directorate-cli directorate-runtime');
     await expectNothingLeft(manager);
     // The manager is gone, so the node has to leave without asking it.
-    await director.run(LEAVE());
-    await director.run(`${PURGE_AGENT} directorate-runtime`);
-    await expectNothingLeft(director);
+    await lastNode.run(LEAVE());
+    await lastNode.run(`${PURGE_AGENT} directorate-runtime`);
+    await expectNothingLeft(lastNode);
     const databases = await manager.run('runuser -u postgres -- psql --list --tuples-only --no-align');
     expect(!databases.includes('directorate'), `the database is left: ${databases}`);
     measure('nothing is left of manager and nodes');
