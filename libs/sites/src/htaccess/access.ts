@@ -29,6 +29,12 @@ const listValues = (directive: Directive): string[] =>
     .split(' ')
     .slice(1)
     .filter((word) => word !== '');
+/** Apache answers with status 500 to a `Deny` without `from` or with punctuation, so such a line must still deny. */
+const listDenied = (directive: Directive): string[] =>
+  wordsOf(directive)
+    .replace(/#.*/s, '')
+    .split(/[ ,;]/)
+    .filter((word) => word !== '' && word !== 'from');
 /** Matches a `Require` with host names. A line with `%` has an expression instead, which is not evaluated. */
 const BY_NAMES = /^(host|forward-dns) [^%]*$/;
 
@@ -96,8 +102,8 @@ const matchVisitor =
 const matchOutsider = (isNamed: VisitorTest): Admits => matchVisitor((scope) => isNamed(scope) && !isFromNode(scope));
 
 function compileOrder(directives: readonly Directive[]): Admits {
-  const listHosts = (name: string): string[] => directives.flatMap((one) => (one.name === name ? listValues(one) : []));
-  const [allowed, denied] = [listHosts('allow'), listHosts('deny')];
+  const allowed = directives.filter(({ name }) => name === 'allow').flatMap(listValues);
+  const denied = directives.filter(({ name }) => name === 'deny').flatMap(listDenied);
   const [allowsAll, deniesAll] = [allowed.includes('all'), denied.includes('all')];
   const isBlocked = compileBlock(denied.filter((word) => !isHostName(word)));
   const hasDeniedName = matchVisitor(compileDomains(denied.filter(isHostName)));

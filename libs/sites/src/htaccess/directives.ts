@@ -11,6 +11,8 @@ export interface Directive {
 /** Why an `.htaccess` cannot be read as a whole. */
 export interface FileFault extends Pick<Directive, 'line' | 'text'> {
   readonly reason: string;
+  /** Whether Apache answers with status 500, too. Its author may then believe that the file's denials work. */
+  readonly stopsApache?: boolean;
 }
 
 export interface ParsedFile {
@@ -20,10 +22,10 @@ export interface ParsedFile {
 }
 
 export const MAX_FILE_BYTES = 1024 * 1024;
-/** Apache answers with status 500 if an `.htaccess` has a longer line. */
-export const MAX_LINE_BYTES = 8192;
+const MAX_LINE_BYTES = 8192;
 const MAX_LINES = 50_000;
 const MAX_DEPTH = 10;
+const NOT_PLAIN_TEXT = /^\{\\rtf|[a-z]\0[a-z]\0/i;
 const WORD = /"((?:\\.|[^"\\])*)"?|'([^']*)'?|[^ \t]+/g;
 /** mod_rewrite splits its lines itself. A backslash keeps a space within a word, and stays. */
 const REWRITE_WORD = /"((?:\\[ \t]|[^"])*)"?|'([^']*)'?|(?:\\[ \t]|[^ \t])+/g;
@@ -33,19 +35,23 @@ const ABSENT_MODULES = /^(mod_)?(access|litespeed|lsapi|security2?|pagespeed|geo
 /** Parses an `.htaccess`, with the sections for modules, versions and this method resolved as Apache 2.4 would. Never throws. */
 export function parseDirectives(text: string, method = 'GET'): ParsedFile {
   if (text.length > MAX_FILE_BYTES) return refuse(1, '', 'The file is larger than 1 MB.');
+  if (NOT_PLAIN_TEXT.test(text))
+    return refuseAsApache(1, '', 'The file is in UTF-16 or rich text. Save it as plain UTF-8.');
   const top: Directive[] = [];
   const open: Directive[][] = [];
   let count = 0;
   for (const [line, whole] of joinContinuedLines(text)) {
     if (whole === '' || whole.startsWith('#')) continue;
     if ((count += 1) > MAX_LINES) return refuse(line, whole, 'The file has more than 50,000 directives.');
-    if (whole.length > MAX_LINE_BYTES) return refuse(line, whole, 'The line is longer than 8 KB.');
+    if (whole.length > MAX_LINE_BYTES) return refuseAsApache(line, whole, 'The line is longer than 8 KB.');
     if (whole.startsWith('</')) {
       open.pop();
       continue;
     }
     const isSection = whole.startsWith('<');
     const [name = '', ...args] = splitWords(isSection ? whole.replace(/>[^>]*$/, '') : whole);
+    if (hasStrayDenial(name, args))
+      return refuseAsApache(line, whole, 'A denial needs a line of its own that starts with Deny or Require.');
     const children: Directive[] = [];
     if (open.length > MAX_DEPTH) return refuse(line, whole, `Sections are nested more than ${MAX_DEPTH} levels deep.`);
     (open.at(-1) ?? top).push({ name: name.toLowerCase(), args, line, text: whole, children });
@@ -62,10 +68,18 @@ function splitWords(line: string): string[] {
   return isRewrite ? words : words.map((word) => word.replaceAll(/\\([\\"])/g, '$1'));
 }
 
-const refuse = (line: number, text: string, reason: string): ParsedFile => ({
+/** Finds a denial in the arguments of another directive, as after a typo or when a copied text has lost its line breaks. */
+function hasStrayDenial(name: string, args: readonly string[]): boolean {
+  if (/^(allow|deny|require)$/i.test(name)) return false;
+  const unquoted = args.filter((word) => !word.includes(' ')).join(' ');
+  return /\b(deny from|all denied)\b/i.test(unquoted.replace(/#.*/s, ''));
+}
+
+const refuse = (line: number, text: string, reason: string, stopsApache = false): ParsedFile => ({
   directives: [],
-  fault: { line, text, reason },
+  fault: { line, text, reason, stopsApache },
 });
+const refuseAsApache = (line: number, text: string, reason: string): ParsedFile => refuse(line, text, reason, true);
 
 /** Lines that were copied from a web page have these. They stay where they could be part of a file's name. */
 const replaceNoBreakSpaces = (line: string): string =>

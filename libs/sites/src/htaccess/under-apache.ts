@@ -1,5 +1,5 @@
 import type { HtaccessNote } from '#libs/contracts';
-import { MAX_LINE_BYTES, parseDirectives, type Directive } from './directives.js';
+import { parseDirectives, type Directive } from './directives.js';
 import { ABOUT_HANDLERS, listClosingHandlers, readHandlerLine } from './handlers.js';
 import { noteOn, noteOnFault, noteOnPassengerEntry, noteOnShortTags } from './notes.js';
 import { ABOUT_PASSENGER, findPassengerLine } from './passenger.js';
@@ -15,8 +15,7 @@ export function listNotesUnderApache(files: readonly HtaccessFile[]): HtaccessNo
   return files.flatMap(({ directory, text, isPassengerEntry = false }) => {
     if (isPassengerEntry) return [noteOnPassengerEntry(directory)];
     const { directives, fault } = parseDirectives(text);
-    // Of the faults, only a long line stops Apache, too.
-    if (fault !== null) return fault.text.length > MAX_LINE_BYTES ? [noteOnFault(directory, fault)] : [];
+    if (fault !== null) return fault.stopsApache === true ? [noteOnFault(directory, fault)] : [];
     const line = findPassengerLine(directives)?.line;
     const closing = listClosingHandlers(directives);
     const notes = listNotes(
