@@ -28,10 +28,7 @@ const ELSEWHERE: readonly { readonly command: string; readonly why: string }[] =
   { command: 'directorate-manager backup --scheduled --new-place', why: 'for a replaced disk: test/e2e/setup' },
   { command: 'directorate backups ssh-key', why: 'needs a backup server: test/manual/tours/site-backups.ts' },
   { command: 'directorate backups run --wait', why: 'needs a destination: the trial disaster-recovery' },
-  {
-    command: 'directorate director-settings update --kernel expire',
-    why: 'needs release 0.3: the trial release-upgrade',
-  },
+  { command: 'apt install --fix-broken', why: 'needs a kernel that was booted without IPv6' },
   { command: 'directorate nodes network', why: 'needs a kernel with bonding: the lab scenario network-changes' },
   { command: 'systemctl kill --signal KILL UNIT', why: 'for a hung program: the fault kill of npm run chaos' },
   { command: 'systemctl edit', why: 'opens an editor' },

@@ -214,4 +214,21 @@ describe('a restore', () => {
     expect(await database.rows(`SELECT nspname FROM pg_namespace WHERE nspname LIKE 'before%'`)).toEqual([]);
     await rename('goes-on');
   });
+
+  it("uses the host's own passphrase if none is given", async () => {
+    const copies = join(cluster.stores.dir, 'copies');
+    const [copy = ''] = await readdir(copies);
+    const ownFile = join(cluster.stores.dir, 'own-passphrase');
+    await writeFile(ownFile, 'a passphrase\n');
+    await cluster.restart(async () => {
+      await expect(restore(site, config(), source(file))).rejects.toThrow(/passphrase for .* is wrong/);
+      await restore(site, config(), source(join(copies, copy)));
+      expect(await nameOfNode()).toBe('before-the-backup');
+      await undoRestore(config());
+      await restore(site, { ...config(), backupPassphraseFile: ownFile }, source(file));
+      expect(await nameOfNode()).toBe('before-the-backup');
+      await undoRestore(config());
+    });
+    expect(await nameOfNode()).toBe('goes-on');
+  });
 });

@@ -16,6 +16,12 @@ export async function choosePassphraseFile(config: ManagerConfig): Promise<strin
   return file;
 }
 
+/** Returns the passphrase of this host's scheduled backups, or null if it has none. */
+export function readOwnPassphrase({ backupPassphraseFile, stateDir }: ManagerConfig): Promise<string | null> {
+  const generated = generatedPassphraseOf(stateDir);
+  return readPassphrase(backupPassphraseFile ?? (existsSync(generated) ? generated : undefined));
+}
+
 /** Returns the first line of the file. Returns null if no file is given, which means no encryption. */
 export async function readPassphrase(file: string | undefined): Promise<string | null> {
   if (file === undefined) return null;

@@ -27,7 +27,7 @@ export const BACKUP_USAGE = `directorate-manager backup FILE | --scheduled
 export const RESTORE_USAGE = `directorate-manager restore FILE | --undo | --forget
   Replaces the database, certificates, keys and settings with a backup. Stop the manager first.
 
-  --passphrase-file FILE   the file with the passphrase of an encrypted backup
+  --passphrase-file FILE   the file with the passphrase, unless it is that of this host's scheduled backups
   --undo                   go back to the state from before the last restore
   --forget                 delete the state from before the last restore, to free disk space
 `;

@@ -140,5 +140,5 @@ const damaged = (file: string): DomainError =>
   new DomainError('invalid-input', `${file} is damaged: its integrity check failed.`, { hint: AGAIN });
 const unfitPassphrase = (file: string): DomainError =>
   new DomainError('invalid-input', `The passphrase for ${file} is wrong, or the beginning of the file is damaged.`, {
-    hint: 'Pass the passphrase file that was used for the backup.',
+    hint: 'Pass the file that was used for this backup with --passphrase-file.',
   });

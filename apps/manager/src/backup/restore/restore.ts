@@ -10,7 +10,8 @@ import type { Site } from '../../installation/site.js';
 import { VERSION } from '../../platform/documentation/version.js';
 import { type BackupFiles, splitContent } from '../file/backup-content.js';
 import { type OpenedBackup, readFrames } from '../file/backup-frames.js';
-import type { BackupHead } from '../file/backup-head.js';
+import { type BackupHead, HEAD_MAX, readHead } from '../file/backup-head.js';
+import { readOwnPassphrase } from '../passphrase.js';
 import {
   asides,
   type Differences,
@@ -48,13 +49,15 @@ interface Source {
 export async function restore(
   site: Site,
   config: ManagerConfig,
-  source: Source,
+  given: Source,
   { skipsOptOuts = false } = {},
 ): Promise<Restored> {
-  const handle = await open(source.file, 'r').catch((error: unknown) => {
-    throw new DomainError('not-found', `${source.file} cannot be read: ${messageOf(error)}`, { cause: error });
+  const handle = await open(given.file, 'r').catch((error: unknown) => {
+    throw new DomainError('not-found', `${given.file} cannot be read: ${messageOf(error)}`, { cause: error });
   });
   try {
+    const needsPassphrase = given.passphrase === null && (await isEncrypted(handle, given.file));
+    const source = needsPassphrase ? { ...given, passphrase: await readOwnPassphrase(config) } : given;
     const { head, files } = await checkWhole(handle, source);
     refuseNewer(head, source.file);
     if (source.clusterId !== undefined && source.clusterId !== head.clusterId)
@@ -137,6 +140,11 @@ export async function forgetFormer(config: ManagerConfig): Promise<void> {
     }
     await forgetOlder(client, config.stateDir, null);
   });
+}
+
+async function isEncrypted(handle: FileHandle, file: string): Promise<boolean> {
+  const { bytesRead, buffer } = await handle.read(Buffer.allocUnsafe(HEAD_MAX), 0, HEAD_MAX, 0);
+  return (readHead(buffer.subarray(0, bytesRead), file)?.head.encryption ?? null) !== null;
 }
 
 /** Reads the backup from the beginning, however often it has been read before. */
