@@ -49,6 +49,7 @@ export const SITES: Tour = {
             tar -czf /srv/imports/backup-shop.tar.gz public_html`,
         },
         'directorate users grant': { before: `echo ${PASSWORD} | directorate users add ada --role viewer` },
+        'directorate sites prove-domain': { before: 'directorate sites update shop --domains store.example --wait' },
       },
     },
     {
