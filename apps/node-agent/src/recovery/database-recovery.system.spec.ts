@@ -1,4 +1,5 @@
-import { rename } from 'node:fs/promises';
+import { chmod, rename } from 'node:fs/promises';
+import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import type { ObservedRecovery, RecoveryOrder } from '#libs/contracts';
 import { DatabaseNode, newDatabase, newServer, newUser } from '../databases/testing/database-node.js';
@@ -54,6 +55,12 @@ async function recover(
   return outcome;
 }
 
+/** MariaDB cannot create tables in a database whose directory is read-only. */
+async function setMode(database: string, mode: number): Promise<void> {
+  const [row] = await node.asRoot('SELECT @@datadir AS path');
+  await chmod(join(String(row?.['path']), database), mode);
+}
+
 beforeAll(async () => {
   [rig, node] = [await BackupRig.create(), await DatabaseNode.create('127.0.0.1')];
   await node.apply(server);
@@ -96,17 +103,18 @@ it('releases nothing without backups, unless the admin accepts the loss', async 
 
 it('restores each empty database for its users, although another fails', async () => {
   const dump = vi.spyOn(restic, 'dump');
+  await setMode('large', 0o500);
   const outcome = await recover();
-  expect(outcome?.detail).toMatch(/1 of 4.*Not restored: large\. .*quota/);
+  expect(outcome?.detail).toMatch(/1 of 4.*Not restored: large\. .*Permission denied/);
   expect(outcome?.warning).toMatch(/no backup has them: unused\..*never lost their data: live\./);
   expect(await node.asUser('anna', 'SELECT item FROM shop.sold')).toEqual([{ item: 'tea' }]);
   expect(await node.asRoot('SHOW TABLES IN live')).toEqual([{ Tables_in_live: 'newer' }]);
   expect(dump).not.toHaveBeenCalled();
 });
 
-it('continues with the rest, and keeps what was written since', async () => {
+it('continues with the rest, even beyond its quota, and keeps what was written since', async () => {
   await node.asUser('anna', `UPDATE shop.orders SET item = 'jam'`);
-  await node.apply(server);
+  await setMode('large', 0o700);
   expect(await recover()).toMatchObject({ failedNames: [] });
   expect(await node.asRoot('SELECT 1 FROM large.t')).toHaveLength(1);
   expect(await node.asUser('anna', 'SELECT item FROM shop.sold')).toEqual([{ item: 'jam' }]);
