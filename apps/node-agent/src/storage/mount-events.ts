@@ -17,6 +17,8 @@ export interface MountListener {
 /** Applies the steps for the stores that this node uses, and notifies the listeners. A failing listener stops no step. */
 export class MountEvents {
   private readonly listeners: MountListener[] = [];
+  /** The stores whose mount has begun, but has not been announced to the listeners. */
+  private readonly unannounced = new Set<string>();
 
   constructor(
     private readonly mounts: Pick<MountPort, 'apply'>,
@@ -30,8 +32,14 @@ export class MountEvents {
   async apply(step: MountStep, willReturn: boolean): Promise<void> {
     const { kind, store } = step;
     if (kind === 'unmount') await this.notify(store, (listener) => listener.beforeUnmount?.(store, willReturn));
+    else this.unannounced.add(store);
     await this.mounts.apply(step);
-    if (kind !== 'unmount') await this.notify(store, (listener) => listener.afterMount?.(store));
+    if (kind !== 'unmount') await this.announce(store);
+  }
+
+  /** Announces each mount once. Call it for a store that is mounted, because a mount that timed out may have succeeded. */
+  async announce(store: string): Promise<void> {
+    if (this.unannounced.delete(store)) await this.notify(store, (listener) => listener.afterMount?.(store));
   }
 
   private async notify(store: string, call: (listener: MountListener) => Promise<void> | undefined): Promise<void> {

@@ -27,7 +27,7 @@ type Troubles = Map<string, MountRefusal>;
 
 export interface MountsPartOptions {
   readonly mounts: MountPort;
-  readonly events: Pick<MountEvents, 'apply'>;
+  readonly events: Pick<MountEvents, 'apply' | 'announce'>;
   readonly folder: StateDirectory;
   readonly seen: UsedStores;
   readonly watch: MountWatch;
@@ -63,7 +63,7 @@ export class MountsPart implements MachinePart {
     const wanted = desired.map(({ name }) => name);
     this.options.seen.keep(wanted);
     if (desired.length === 0 && this.managed.length === 0) return NOTHING;
-    const { mounts, watch, clock } = this.options;
+    const { mounts, events, watch, clock } = this.options;
     const broken = await this.findBroken(desired);
     // The broken mounts are part of the desired state (`aim`), so that a remount is not reported as drift.
     const aim = JSON.stringify([desired, broken]);
@@ -80,6 +80,7 @@ export class MountsPart implements MachinePart {
     await Promise.all(
       [...new Set(steps.map(({ store }) => store))].map((store) => this.applyTo(store, desired, steps, troubles)),
     );
+    for (const name of wanted) if (!troubles.has(name)) await events.announce(name);
     for (const name of Object.keys(broken)) this.remountedAtMs.set(name, clock.monotonicMs());
     await this.conclude(desired, troubles, new Set(steps.map(({ store }) => store)));
     const failures = [...troubles.values()].map((trouble) => failureOf(trouble, desired));

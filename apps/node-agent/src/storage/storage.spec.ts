@@ -131,6 +131,23 @@ describe(composeStorage.name, () => {
     expect((await reconcile(documentWith([kept], [own]))).flatMap(({ steps }) => steps)).toEqual([]);
   });
 
+  it('announces a mount that the kernel has completed although its command timed out', async () => {
+    const afterMount = vi.fn(() => Promise.resolve());
+    storage.addMountListener({ afterMount });
+    const apply = host.mounts.apply.bind(host.mounts);
+    vi.spyOn(host.mounts, 'apply').mockImplementationOnce(async (step) => {
+      await apply(step);
+      throw new Error('timed out');
+    });
+    const document = documentWith([kept], [own]);
+    expect(failuresOf(await reconcile(document))).toEqual(['timed out']);
+    for (let count = 0; count < 2; count += 1) {
+      clock.pass(5000);
+      expect(failuresOf(await reconcile(document))).toEqual([]);
+    }
+    expect(afterMount).toHaveBeenCalledExactlyOnceWith('s1');
+  });
+
   it('undoes mounts and exports when it leaves, also after a restart, and keeps the data', async () => {
     await reconcile(documentWith([kept], [own]));
     await compose();
