@@ -15,6 +15,7 @@ interface LostNode {
   readonly name: string;
   readonly addresses: readonly MachineAddress[];
   readonly agentPort: number;
+  readonly redisHash: string | null;
 }
 
 /** An address at which clients reach the cluster. */
@@ -113,7 +114,10 @@ export async function readLostCluster(tx: EntityManager): Promise<LostCluster> {
   if (cluster === undefined) throw new Error('The backup has no cluster');
   return {
     ...cluster,
-    nodes: await rowsOf(tx, 'SELECT id, name, addresses, agent_port AS "agentPort" FROM machine ORDER BY name'),
+    nodes: await rowsOf(
+      tx,
+      'SELECT id, name, addresses, agent_port AS "agentPort", redis_hash AS "redisHash" FROM machine ORDER BY name',
+    ),
     roles: await listNames<MachineRole>(`(${ROLES}) roles`),
     addresses: await markRouted(
       tx,

@@ -5,7 +5,7 @@ import { connect, type ConnectionOptions } from 'node:tls';
 import type { ManagerConfig } from '#libs/config';
 import { DomainError } from '#libs/errors';
 import { parseSettings } from '#libs/installation';
-import { nodeServerName } from '#libs/pki';
+import { deriveKnockToken, nodeServerName, sendKnock } from '#libs/pki';
 import type { LostCluster } from './lost-cluster.js';
 
 const CONNECT_MS = 5000;
@@ -15,25 +15,31 @@ const CONNECT_MS = 5000;
  * clusters would send the same mail and write to the same repositories.
  */
 export async function refuseSurvivors(
-  { id: clusterId, nodes, quorumIp }: LostCluster,
+  { id: clusterId, nodes, quorumIp }: Pick<LostCluster, 'id' | 'nodes' | 'quorumIp'>,
   oldSettings: string | null,
-  config: ManagerConfig,
+  config: Pick<ManagerConfig, 'stateDir' | 'redisTlsPort'>,
 ): Promise<void> {
   const ca = await readFile(join(config.stateDir, 'pki', 'ca.pem'), 'utf8');
   const queuePort = Number(
     parseSettings(oldSettings ?? '', 'the backup').get('DIRECTORATE_REDIS_TLS_PORT') ?? config.redisTlsPort,
   );
   const listeners = [
-    ...(quorumIp === null ? [] : [{ name: 'the manager', host: quorumIp, port: queuePort }]),
-    ...nodes.flatMap(({ id, name, addresses, agentPort }) =>
+    ...(quorumIp === null
+      ? []
+      : [{ name: 'the manager', host: quorumIp, port: queuePort, hashes: nodes.map(({ redisHash }) => redisHash) }]),
+    ...nodes.flatMap(({ id, name, addresses, agentPort, redisHash }) =>
       addresses.map(({ address }) => ({
         name,
         host: address,
         port: agentPort,
         servername: nodeServerName(id, clusterId),
+        hashes: [redisHash],
       })),
     ),
   ];
+  // The cluster's firewall does not know this host. It drops the first packet of a connection, which is then repeated.
+  for (const { host, port, hashes } of listeners)
+    for (const hash of hashes) if (hash !== null) sendKnock(host, port, deriveKnockToken(hash));
   const answers = await Promise.all(listeners.map((listener) => hasClusterCertificate(listener, ca)));
   const survivors = listeners.filter((_, index) => answers[index]).map(({ name, host }) => `${name} at ${host}`);
   if (survivors.length === 0) return;
