@@ -459,7 +459,7 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
     steps: [
       'If the alarm says that msmtp is missing, install the package msmtp on the node.',
       'Otherwise compare "directorate mail relays list" with the settings of your provider, and check that the node can reach that host and port.',
-      "If mail could not be delivered, read the reason in the site's PHP log. To send it again, move the files from web/mail-spool/SITE.ID.failed to web/mail-spool/SITE.ID in the agent's state directory.",
+      "If mail could not be delivered, read the reason in the site's PHP log. For another attempt, move the files from web/mail-spool/SITE.ID.failed to web/mail-spool/SITE.ID in the agent's state directory.",
       'The alarm clears when a message from each affected node has been sent, and a day after the last message was given up.',
     ],
   },
