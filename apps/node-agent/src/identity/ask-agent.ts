@@ -47,7 +47,9 @@ export function askAgent(
         response.on('data', (chunk: Buffer) => {
           size += chunk.length;
           chunks.push(chunk);
-          if (size > maxBytes) outgoing.destroy(new Error(`its answer is longer than ${maxBytes} bytes`));
+          if (size <= maxBytes) return;
+          reject(new Error(`its answer is longer than ${maxBytes} bytes`));
+          outgoing.destroy();
         });
         response.on('error', reject);
         response.on('end', () => {

@@ -24,7 +24,7 @@ export interface HttpAnswer {
 
 /**
  * Sends one HTTP request over an open connection. Rejects with a `TimeoutError` if the response is not complete in
- * time.
+ * time. Call it as soon as the handshake is done: Node.js refuses a socket with unread data, such as session tickets.
  */
 export function exchange(socket: TLSSocket, question: HttpQuestion): Promise<HttpAnswer> {
   const { method, path, host, port, headers, body, limitMs, longestAnswer } = question;

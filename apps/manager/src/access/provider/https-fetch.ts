@@ -15,7 +15,9 @@ export const httpsFetch =
         response.on('data', (chunk: Buffer) => {
           chunks.push(chunk);
           bytes += chunk.length;
-          if (bytes > ANSWER_BYTES) call.destroy(new Error('the response is too large'));
+          if (bytes <= ANSWER_BYTES) return;
+          reject(new Error('the response is too large'));
+          call.destroy();
         });
         response.on('error', reject);
         response.on('end', () => {

@@ -52,16 +52,18 @@ export function upgrade(
       key: keyPem,
       minVersion: 'TLSv1.2',
     });
-    const late = setTimeout(() => asked.destroy(new Error(`no answer in ${ANSWER_MS / 1000} s`)), ANSWER_MS);
+    const fail = (error: Error): void => {
+      clearTimeout(late);
+      asked.destroy();
+      reject(error);
+    };
+    const late = setTimeout(() => fail(new Error(`no answer in ${ANSWER_MS / 1000} s`)), ANSWER_MS);
     asked.on('socket', (socket) => {
-      const giveUp = (): unknown => socket.connecting && asked.destroy(new Error('it is unreachable'));
+      const giveUp = (): unknown => socket.connecting && fail(new Error('it is unreachable'));
       // On a busy node, the timer can fire before the event loop has seen that the connection was accepted.
       setTimeout(() => setImmediate(giveUp), connectMs).unref();
     });
-    asked.on('error', (error) => {
-      clearTimeout(late);
-      reject(error);
-    });
+    asked.on('error', fail);
     asked.on('upgrade', (_response, socket: Socket, head) => {
       clearTimeout(late);
       socket.setKeepAlive(true, KEEP_ALIVE_MS).setNoDelay();
@@ -72,7 +74,7 @@ export function upgrade(
       let text = '';
       response.setEncoding('utf8').on('data', (part: string) => (text = (text + part).slice(0, REFUSAL_BYTES_MAX)));
       response.on('end', () =>
-        asked.destroy(new Error(refusalIn(text) ?? `it answered with status ${response.statusCode ?? 0}`)),
+        fail(new Error(refusalIn(text) ?? `it answered with status ${response.statusCode ?? 0}`)),
       );
     });
     asked.end();
