@@ -120,6 +120,11 @@ describe('an HTTP check', () => {
     expect(raw).toContain('< all is well');
   });
 
+  it('accepts the answer of a script that does not wait for the request', async () => {
+    const script = await streamServer((socket) => socket.end('HTTP/1.1 200 OK\r\n\r\nsynced'));
+    expect((await probePort(script, check({ expect: 'synced' }))).reason).toContain('with the expected text');
+  });
+
   it('reports a server that hangs, sends a malformed response or closes the connection', async () => {
     expect((await probePort(port, check({ target: '/hang', timeoutMs: 200 }))).reason).toBe(
       `no answer from 127.0.0.1 port ${port} in 200 ms after GET /hang`,

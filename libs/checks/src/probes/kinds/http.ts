@@ -1,5 +1,6 @@
 import { request, type IncomingMessage } from 'node:http';
 import type { Socket } from 'node:net';
+import { Duplex } from 'node:stream';
 import { CACHED_PAGES_NOTICE, type HealthCheckOf, SHUTDOWN_NOTICES } from '#libs/contracts';
 import { MAX_ANSWER_BYTES } from '../wire/conversation.js';
 import { mismatch } from '../wire/matching.js';
@@ -108,12 +109,21 @@ function send(check: HttpCheck, { host, target }: Question, socket: Socket): Pro
       method: check.method,
       path: target,
       headers: headers.flat(),
-      createConnection: () => socket,
+      createConnection: () => wrap(socket),
     });
     asking.once('response', resolve);
     asking.on('error', reject);
     asking.end(bytes ?? undefined);
   });
+}
+
+/**
+ * Node.js sends no request over a socket on which data has already arrived, but health scripts behind inetd answer
+ * without reading the request. It does not look for such data in other streams.
+ */
+function wrap(socket: Socket): Duplex {
+  // @ts-expect-error: the types of Node.js omit this documented form.
+  return Duplex.from({ readable: socket, writable: socket });
 }
 
 /** Reads the body up to the size limit. */
