@@ -43,10 +43,11 @@ export const cronSchedule = line(200).superRefine((schedule, context) => {
 });
 
 /**
- * JavaScript also accepts `europe/paris` and `IST`. The C library would take those for UTC, and the command would then
- * see another time than its schedule.
+ * JavaScript also accepts `europe/paris`, `IST` and `+01:00`. The C library would take those for UTC, and the command
+ * would then see another time than its schedule.
  */
 function isTimeZone(timeZone: string): boolean {
+  if (!/^[A-Z]/.test(timeZone)) return false;
   try {
     const known = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone;
     const isAlias = known.toLowerCase() !== timeZone.toLowerCase();
