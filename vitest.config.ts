@@ -19,16 +19,8 @@ const repeatable = {
   expect: { poll: { timeout: 30_000 } },
 };
 
-/**
- * Most code in a spec runs only a few hundred times, so V8's optimizing compiler costs more than it saves. These flags
- * save about a seventh of the CPU time. Later versions of Node.js reject `--interrupt-budget`.
- */
-const execArgv = [
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=2000000'] : []),
-  '--min-semi-space-size=16',
-  '--max-semi-space-size=64',
-  '--no-flush-bytecode',
-];
+/** Trades memory for CPU time: V8 collects young objects less often, and compiles no function twice. */
+const execArgv = ['--min-semi-space-size=16', '--max-semi-space-size=64', '--no-flush-bytecode'];
 
 /** Isolation is off, so spec files in one worker share loaded modules, which halves the time. Modules must keep no state between files. */
 export default defineConfig({

@@ -130,7 +130,7 @@ for (const name of names) {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     mainFields: ['module', 'main'],
     minify: false,
     sourcemap: 'linked',
@@ -144,7 +144,7 @@ for (const name of names) {
     logOverride: { 'duplicate-object-key': 'silent' },
     // Bundled CommonJS modules need these globals.
     banner: {
-      js: "import { createRequire as __createRequire } from 'node:module';\nconst require = __createRequire(import.meta.url);\nconst __filename = import.meta.filename ?? '';\nconst __dirname = import.meta.dirname ?? '';",
+      js: "import { createRequire as __createRequire } from 'node:module';\nconst require = __createRequire(import.meta.url);\nconst __filename = import.meta.filename;\nconst __dirname = import.meta.dirname;",
     },
     plugins: [builtParsers, inlineEmbeddedFiles, foundInside, pureModules],
   });

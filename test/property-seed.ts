@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const seed = Number(process.env['DIRECTORATE_PROPERTY_SEED'] ?? 1);
 if (!Number.isSafeInteger(seed)) throw new Error('DIRECTORATE_PROPERTY_SEED must be an integer.');

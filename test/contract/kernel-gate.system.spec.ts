@@ -113,7 +113,7 @@ describe.skipIf(!(await canMakeNamespaces()))(KernelGate.name, { timeout: 60_000
     await keeper.tell('insist');
     expect(await within(beside, 'ip', 'neigh')).not.toMatch(/[.:]50 dev eth0 lladdr/);
     await keeper.tell(OPEN);
-    await expect.poll(answering, PATIENCE).toEqual(ALIASES);
+    await expect.poll(() => answering(), PATIENCE).toEqual(ALIASES);
   });
 
   describe('with a virtual MAC', () => {
@@ -273,7 +273,7 @@ describe.skipIf(!(await canMakeNamespaces()))(KernelGate.name, { timeout: 60_000
       await ipBatch(here, ...bridge, ...removeOwn('eth0'), ...addOwn('br0'));
       await keeper.tell('repair');
       expect(await addressesOn('eth0')).toEqual([]);
-      await expect.poll(answering, PATIENCE).toEqual(ALIASES);
+      await expect.poll(() => answering(), PATIENCE).toEqual(ALIASES);
     });
 
     it('announces its addresses when the MAC of their port changes', async () => {
@@ -290,7 +290,7 @@ describe.skipIf(!(await canMakeNamespaces()))(KernelGate.name, { timeout: 60_000
       await keeper.tell('repair');
       expect(await answering()).toEqual([]);
       await keeper.tell(OPEN);
-      await expect.poll(answering, PATIENCE).toEqual(ALIASES);
+      await expect.poll(() => answering(), PATIENCE).toEqual(ALIASES);
     });
 
     it.each([
@@ -369,7 +369,7 @@ describe.skipIf(!(await canMakeNamespaces()))(KernelGate.name, { timeout: 60_000
     expect(await answering()).toEqual(ALIASES);
     await keeper.tell('open 500');
     keeper.kill();
-    await expect.poll(answering, { timeout: 20_000 }).toEqual([]);
+    await expect.poll(() => answering(), { timeout: 20_000 }).toEqual([]);
     keeper = startKeeper(folder);
     await keeper.tell('inherit', 'end');
     expect(await within(here, 'nft', 'list ruleset')).toBe('');

@@ -25,7 +25,7 @@ async function bundle(program: string, outfile: string): Promise<void> {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     outfile,
     logLevel: 'error',
     banner: {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { simulate } from '../shared/simulator/commands.js';
 import { majorityHistories, tieHistories } from '../shared/simulator/histories.js';
@@ -11,7 +11,7 @@ const SEED = Number(process.env['EXPLORE_SEED'] ?? 1);
 describe('the failsafe mode', { timeout: Math.max(300_000, STEPS) }, () => {
   it('never interrupts a role whose candidates reach each other', async () => {
     const outage = fc.tuple(fc.constantFrom(['off v', 'off w'], ['split a,s'], ['split v', 'off w']), fc.nat(20_000), fc.nat(15_000));
-    const property = fc.asyncProperty(fc.noBias(fc.array(outage, { minLength: 1, maxLength: 3 })), async (outages) => {
+    const property = fc.property(fc.noBias(fc.array(outage, { minLength: 1, maxLength: 3 })), async (outages) => {
       const setUp = ['voters a,v,w', 'role web on=a,s', 'role manager on=a,s group=managers', 'wait 3'];
       const steps = outages.flatMap(([faults, downMs, upMs]) => [...faults, `wait ${downMs / 1000}`, 'heal', 'on v', 'on w', `wait ${4 + upMs / 1000}`]);
       const { log } = await simulate([...setUp, ...steps, 'expect web a', 'expect manager a']);
@@ -22,7 +22,7 @@ describe('the failsafe mode', { timeout: Math.max(300_000, STEPS) }, () => {
 
   it('has no history that breaks an invariant or leaves a role unserved', async () => {
     let steps = 0;
-    const property = fc.asyncProperty(majorityHistories, async (lines) => {
+    const property = fc.property(majorityHistories, async (lines) => {
       steps += (await simulate(lines)).time.steps;
     });
     for (let seed = SEED; steps < STEPS; seed++) await fc.assert(property, { seed, numRuns: 1, endOnFailure: true });
@@ -33,7 +33,7 @@ describe('the failsafe mode', { timeout: Math.max(300_000, STEPS) }, () => {
     for (let seed = 1; seed <= 20 && found === ''; seed++) {
       const world = new World();
       world[defect] = true;
-      found = await simulate(fc.sample(majorityHistories, { seed, numRuns: 1 }).flat(), world).then(() => '', String);
+      found = await simulate((await fc.sample(majorityHistories, { seed, numRuns: 1 })).flat(), world).then(() => '', String);
     }
     expect(found).toMatch(/without a reservation|two open gates/);
   });
@@ -53,7 +53,7 @@ describe('the failsafe mode', { timeout: Math.max(300_000, STEPS) }, () => {
 describe('the tie-breaker', { timeout: Math.max(300_000, STEPS) }, () => {
   it('breaks no invariant as long as nodes that reach the router reach each other', async () => {
     let [steps, takeovers] = [0, 0];
-    const property = fc.asyncProperty(tieHistories, async (lines) => {
+    const property = fc.property(tieHistories, async (lines) => {
       const { time, log } = await simulate(lines);
       steps += time.steps;
       takeovers += log.filter((line) => line.endsWith('votes alone: tie-breaker')).length;
@@ -75,8 +75,8 @@ describe('the tie-breaker', { timeout: Math.max(300_000, STEPS) }, () => {
 
 describe('changes of the voters', () => {
   const event = fc.tuple(fc.constantFrom('join', 'join', 'fail', 'remove'), fc.constantFrom('a', 'b', 'c', 'd', 'e', 'w1', 'w2'), fc.nat(6));
-  const explore = (create: () => VoterChanges): void => {
-    for (const events of fc.sample(fc.noBias(fc.array(event, { maxLength: 40, size: 'max' })), { seed: SEED, numRuns: 100 })) {
+  const explore = async (create: () => VoterChanges): Promise<void> => {
+    for (const events of await fc.sample(fc.noBias(fc.array(event, { maxLength: 40, size: 'max' })), { seed: SEED, numRuns: 100 })) {
       const cluster = create();
       for (const [verb, name, rounds] of events) {
         if (verb === 'join') {
@@ -95,12 +95,12 @@ describe('changes of the voters', () => {
     }
   };
 
-  it('never cost the majority, and end with three or five voters', () => {
-    expect(() => explore(() => new VoterChanges())).not.toThrow();
+  it('never cost the majority, and end with three or five voters', async () => {
+    await expect(explore(() => new VoterChanges())).resolves.toBeUndefined();
   });
 
-  it('are found unsafe if the manager ignores which voters are working', () => {
+  it('are found unsafe if the manager ignores which voters are working', async () => {
     const hasty = (): VoterChanges => new VoterChanges((_, eligible) => eligible.slice(eligible.length >= 5 ? -5 : -3));
-    expect(() => explore(hasty)).toThrow('has cost the majority');
+    await expect(explore(hasty)).rejects.toThrow('has cost the majority');
   });
 });

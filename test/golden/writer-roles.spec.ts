@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { electionSecondsFor, failoverSeconds, RESTART_SECONDS, whatIf } from '#libs/redundancy';
 import { simulate } from '../shared/simulator/commands.js';
@@ -46,7 +46,7 @@ describe('simulated writer roles', () => {
 
   it.each([[[]], [['voters a,s']]])('never interrupts a role when agents restart in time (%j)', { timeout: 300_000 }, async (voters) => {
     const restart = fc.tuple(fc.constantFrom('a', 'a', 's'), fc.nat(RESTART_SECONDS * 1000), fc.nat(12_000));
-    const property = fc.asyncProperty(fc.array(restart, { minLength: 1, maxLength: 3 }), async (restarts) => {
+    const property = fc.property(fc.array(restart, { minLength: 1, maxLength: 3 }), async (restarts) => {
       const setUp = [...voters, 'role web on=a,s', 'role manager on=a,s group=managers', 'wait 3'];
       const steps = restarts.flatMap(([name, awayMs, laterMs]) => [
         `restart ${name} ${awayMs / 1000}`,
@@ -105,7 +105,7 @@ describe('simulated writer roles', () => {
 describe('the explorer', { timeout: Math.max(300_000, STEPS) }, () => {
   it('finds no history that breaks an invariant or leaves a role unserved', async () => {
     const seen = { steps: 0, terms: 0, commands: 0 };
-    const property = fc.asyncProperty(histories, async (lines) => {
+    const property = fc.property(histories, async (lines) => {
       const { time, invariants } = await simulate(lines);
       seen.steps += time.steps;
       seen.terms += invariants.writers.size;
@@ -121,7 +121,7 @@ describe('the explorer', { timeout: Math.max(300_000, STEPS) }, () => {
     ['a tied role', tiedRoleHistories],
   ])('finds no such history for %s', async (_, chosen) => {
     let steps = 0;
-    const property = fc.asyncProperty(chosen, async (lines) => {
+    const property = fc.property(chosen, async (lines) => {
       steps += (await simulate(lines)).time.steps;
     });
     for (let seed = SEED; steps < STEPS; seed++) await fc.assert(property, { seed, numRuns: 1 });
@@ -148,7 +148,7 @@ describe('the explorer', { timeout: Math.max(300_000, STEPS) }, () => {
     for (let seed = 1; seed <= 100 && !violation.test(found); seed++) {
       const world = new World();
       damage(world);
-      found = await simulate(fc.sample(histories, { seed, numRuns: 1 }).flat(), world).then(() => '', String);
+      found = await simulate((await fc.sample(histories, { seed, numRuns: 1 })).flat(), world).then(() => '', String);
     }
     expect(found).toMatch(violation);
   });

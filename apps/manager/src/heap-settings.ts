@@ -1,4 +1,4 @@
-import { constants, type NodeGCPerformanceDetail, type PerformanceEntry, PerformanceObserver } from 'node:perf_hooks';
+import { constants, type PerformanceEntry, PerformanceObserver } from 'node:perf_hooks';
 import { getHeapStatistics, setFlagsFromString } from 'node:v8';
 
 /** Garbage may accumulate until the heap has this size. */
@@ -7,7 +7,7 @@ const MIN_GROWTH_PERCENT = 15;
 const MAX_GROWTH_PERCENT = 100;
 
 const isFullCollection = (entry: PerformanceEntry): boolean =>
-  'detail' in entry && (entry.detail as NodeGCPerformanceDetail).kind === constants.NODE_PERFORMANCE_GC_MAJOR;
+  'detail' in entry && (entry.detail as { readonly kind: number }).kind === constants.NODE_PERFORMANCE_GC_MAJOR;
 
 /** Sets by how much the heap may grow beyond the live objects before the next full garbage collection. */
 function limitHeapGrowth(): void {

@@ -1,11 +1,11 @@
 import type { RequestListener } from 'node:http';
+import { flushCompileCache } from 'node:module';
 import { Logger } from '@nestjs/common';
 import { type ManagerConfig, processEnvironment } from '#libs/config';
 import { RunningProcess } from './administration/process/running-process.js';
 import { isSupervised } from './administration/process/supervised.js';
 import { createApp } from './app.js';
 import { closeListeners, listen, type Listener } from './listeners.js';
-import { keepCompiledCode } from './platform/common/compiled-code.js';
 import { createLogger, NestLogger } from '#libs/nest-kit';
 import { untilReached } from './platform/database/first-connection.js';
 import { ManagerLease } from './platform/lease/manager-lease.js';
@@ -67,7 +67,8 @@ export async function serve(config: ManagerConfig): Promise<void> {
   if (standby === null) closing.push(() => closeListeners(listeners, grace.ms));
   logger.log(`Serving at ${listeners.map(({ where }) => where).join(', ')}`);
   warnOfIgnored(config, logger);
-  keepCompiledCode();
+  // Saving V8's compiled code at exit would be too late, because V8 discards functions that ran only once.
+  flushCompileCache();
 }
 
 interface Waiting {

@@ -1,7 +1,7 @@
 import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
+import { createInterface, type Interface } from 'node:readline';
 import { promisify } from 'node:util';
 import { ROUNDS, type Bench, type BenchPlace, type Comparison } from '../bench.js';
 import { GROUPS, LIMIT_MS, portOf, SERVERS_PER_GROUP, type Progress } from './targets.js';
@@ -23,7 +23,7 @@ const ip = async (...args: string[]): Promise<void> => {
 
 /** A child process in the benchmark's network namespace, whose output is read line by line. */
 class Child {
-  private readonly lines: NodeJS.EventEmitter;
+  private readonly lines: Interface;
 
   constructor(private readonly process: ChildProcess) {
     if (process.stdout === null) throw new TypeError('the child has no output');

@@ -25,7 +25,7 @@ export async function createIssuer(): Promise<IssueCertificate> {
     return certificate.toString('pem');
   };
   const intermediate = await sign(ISSUER, []);
-  const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' }).toString();
+  const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' });
   return async (domain) => {
     const names = new SubjectAlternativeNameExtension(
       [domain, `www.${domain}`].map((value) => ({ type: 'dns', value })),

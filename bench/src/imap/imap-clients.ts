@@ -25,7 +25,7 @@ async function logIn(index: number): Promise<Session> {
   const session: Session = async (line) => {
     socket.write(`${line}\r\n`);
     let answer = '* ';
-    while (answer.startsWith('* ')) answer = ((await lines.next()).value as string | undefined) ?? 'no answer';
+    while (answer.startsWith('* ')) answer = (await lines.next()).value ?? 'no answer';
     if (!/^(a OK|\+ )/.test(answer)) throw new Error(answer);
   };
   await session(`a LOGIN ${addresses[index % addresses.length]} "${password}"`);

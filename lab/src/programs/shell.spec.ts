@@ -1,12 +1,12 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { commandLine } from './shell.js';
 
 describe(commandLine.name, () => {
-  it('quotes words so that a shell reads them back unchanged', () => {
+  it('quotes words so that a shell reads them back unchanged', async () => {
     const word = fc.string({ minLength: 1, unit: fc.constantFrom('a', ' ', "'", '"', '$', '`', '\\', '*', ';', '\n') });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { minLength: 1, maxLength: 4 }), (words) => {
         const script = `printf '%s\\001' ${commandLine(words)}`;
         const output = execFileSync('/bin/sh', ['-c', script], { encoding: 'utf8' });

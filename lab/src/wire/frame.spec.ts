@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { encodeFrame, FrameDecoder, FrameType, payloadsOf } from './frame.js';
 
@@ -15,8 +15,8 @@ function cut(bytes: Buffer, size: number): Buffer[] {
 }
 
 describe(FrameDecoder.name, () => {
-  it('returns the frames that were encoded, however the bytes arrive', () => {
-    fc.assert(
+  it('returns the frames that were encoded, however the bytes arrive', async () => {
+    await fc.assert(
       fc.property(fc.array(anyFrame, { maxLength: 8 }), fc.integer({ min: 1, max: 64 }), (frames, size) => {
         const bytes = Buffer.concat(frames.map((frame) => encodeFrame(frame.type, frame.channel, frame.payload)));
         const decoder = new FrameDecoder();

@@ -22,7 +22,7 @@ export class AccountKey {
 
   static generatePem(): string {
     const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
-    return privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+    return privateKey.export({ type: 'pkcs8', format: 'pem' });
   }
 
   /** The answer to an HTTP-01 challenge is `TOKEN.THUMBPRINT`, so a web server needs nothing else to answer them all. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AcmeError } from './acme-error.js';
 import { readRetryAt } from './exchange.js';
@@ -39,7 +39,7 @@ describe("a CA's refusal", () => {
     expect(AcmeError.fromProblem(body, 'Refused.').message).toBe(message);
   });
 
-  it('becomes one short line, whatever it contains', () => {
+  it('becomes one short line, whatever it contains', async () => {
     const refusal = fc.record({
       type: fc.constant('urn:ietf:params:acme:error:dns'),
       detail: fc.string({ unit: fc.constantFrom('a', '\n', '\0', '😀'.repeat(100)) }),
@@ -47,6 +47,6 @@ describe("a CA's refusal", () => {
     const property = fc.property(fc.oneof(fc.jsonValue(), refusal), (body) => {
       expect(AcmeError.fromProblem(body, 'Refused.').message).toMatch(/^\P{Cc}{1,500}$/u);
     });
-    fc.assert(property, { seed: 7, numRuns: 100 });
+    await fc.assert(property, { seed: 7, numRuns: 100 });
   });
 });

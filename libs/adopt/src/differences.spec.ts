@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { serviceHealth } from '#libs/contracts';
 import { differences } from './differences.js';
@@ -15,8 +15,8 @@ const serviceOf = (text: string): ReturnType<typeof readIpvsadmSave>['services']
 const kernel = readIpvsadmSave(TABLE).services;
 
 describe(differences.name, () => {
-  it('finds no difference between a service and itself', () => {
-    fc.assert(
+  it('finds no difference between a service and itself', async () => {
+    await fc.assert(
       fc.property(plainServices, (services) => {
         const health = serviceHealth.parse({});
         for (const service of services) {

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { planTable, renderStep } from '#libs/ipvs';
 import { readIpvsadmSave, readTable } from './read-ipvsadm-save.js';
 import { plainServices } from './service.arbitrary.js';
 
 describe(readIpvsadmSave.name, () => {
-  it('reads what was written', () => {
-    fc.assert(
+  it('reads what was written', async () => {
+    await fc.assert(
       fc.property(plainServices, (services) => {
         const steps = planTable(services, [], { owns: () => false });
         const text = steps.map((step) => renderStep(step).join(' ')).join('\n');

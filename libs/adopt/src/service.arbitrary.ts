@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { SCHEDULERS, type IpvsService, type RealServerConfig } from '#libs/domain';
 
 /** Generates services that every import format can express: TCP or UDP over IPv4, ipip tunnels, no thresholds. */

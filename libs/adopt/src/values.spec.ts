@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   addressesBetween,
@@ -25,9 +25,9 @@ describe(addressOf.name, () => {
     expect(addressOf(text)).toBe(address);
   });
 
-  it('accepts every IPv4 and IPv6 address', () => {
-    fc.assert(fc.property(fc.ipV4(), (address) => addressOf(address) === address));
-    fc.assert(fc.property(fc.ipV6(), (address) => addressOf(address) !== null));
+  it('accepts every IPv4 and IPv6 address', async () => {
+    await fc.assert(fc.property(fc.ipV4(), (address) => addressOf(address) === address));
+    await fc.assert(fc.property(fc.ipV6(), (address) => addressOf(address) !== null));
   });
 });
 

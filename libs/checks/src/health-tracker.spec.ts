@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { HealthTracker, type ProbeResult } from './health-tracker.js';
 
@@ -65,8 +65,8 @@ describe(HealthTracker.name, () => {
     expect(flags.join('')).toBe(expected);
   });
 
-  it('never changes state before the threshold of equal results is reached', () => {
-    fc.assert(
+  it('never changes state before the threshold of equal results is reached', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 5 }),
         fc.integer({ min: 1, max: 5 }),

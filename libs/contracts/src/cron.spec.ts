@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cronSchedule, cronTimeZone, findNextRun, findPreviousRun } from './cron-schedule.js';
 import { supersedesRunState } from './cron.js';
@@ -46,7 +46,7 @@ describe('cron schedules', () => {
     expect(cronSchedule.safeParse(schedule).error?.issues[0]?.message).toContain(cause);
   });
 
-  it('are either refused or due at a whole minute in the future', () => {
+  it('are either refused or due at a whole minute in the future', async () => {
     const field = fc.stringMatching(/^(\*|\d|\d\d?[-,/]\d\d?|\*\/\d|[a-zL#?]{1,3})$/);
     const schedules = fc.array(fc.oneof(fc.constant('*'), field), { minLength: 4, maxLength: 6 });
     const after = new Date('2026-03-01T12:00:30Z');
@@ -55,7 +55,7 @@ describe('cron schedules', () => {
       const next = schedule === undefined ? undefined : findNextRun(schedule, 'Asia/Kolkata', after);
       return next === undefined || (next !== null && next > after && next.getTime() % 60_000 === 0);
     });
-    expect(fc.check(property, { seed: 27, numRuns: 500 }).counterexample).toBeNull();
+    await fc.assert(property, { seed: 27, numRuns: 500 });
   });
 
   it('need a time zone that the C library knows by the same name', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DnsFault } from './dns-fault.js';
 import { describeRemarks } from './line-remarks.js';
@@ -259,7 +259,7 @@ describe('a file with faults', () => {
     expect(() => examine(text)).toThrow(message);
   });
 
-  it('either is refused, or yields records that the API accepts unchanged, wherever it is damaged', () => {
+  it('either is refused, or yields records that the API accepts unchanged, wherever it is damaged', async () => {
     const file = fc.constantFrom(CLOUDFLARE, CLI53, ROUTE_53, GODADDY, GOOGLE, AZURE, DIGITAL_OCEAN, CPANEL);
     const damage = fc.constantFrom('', ' ', '\n', '"', '(', ')', ';', '\\', '.', '@', '$', '“', '+', '=');
     let accepted = 0;
@@ -276,7 +276,7 @@ describe('a file with faults', () => {
       for (const record of records) checked.add(readTypedRecord(record, ZONE));
       return JSON.stringify(checked.finish()) === JSON.stringify(records);
     });
-    fc.assert(property, { seed: 58, numRuns: 2000 });
+    await fc.assert(property, { seed: 58, numRuns: 2000 });
     expect(accepted).toBeGreaterThan(1200);
   });
 });

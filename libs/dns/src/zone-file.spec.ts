@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DNS_RECORD_TYPES } from '#libs/contracts';
 import { DnsFault } from './dns-fault.js';
@@ -103,7 +103,7 @@ describe(readZoneFile.name, () => {
     expect(() => read(text)).toThrow(message);
   });
 
-  it('either refuses data in the generic form with a reason, or reads a record that it can read again', () => {
+  it('either refuses data in the generic form with a reason, or reads a record that it can read again', async () => {
     const byte = fc.constantFrom(0, 0, 1, 1, 2, 3, 34, 46, 92, 97, 97, 192);
     const code = fc.constantFrom(1, 2, 5, 12, 15, 16, 28, 33, 35, 43, 44, 52, 257);
     let accepted = 0;
@@ -117,11 +117,11 @@ describe(readZoneFile.name, () => {
       accepted += 1;
       return JSON.stringify(readZoneFile(renderZoneFile(ZONE, records), ZONE)) === JSON.stringify(records);
     });
-    fc.assert(property, { seed: 53, numRuns: 1500 });
+    await fc.assert(property, { seed: 53, numRuns: 1500 });
     expect(accepted).toBeGreaterThan(50);
   });
 
-  it('either refuses a file with a reason, or reads what it writes again unchanged', () => {
+  it('either refuses a file with a reason, or reads what it writes again unchanged', async () => {
     const words = [
       ...DNS_RECORD_TYPES,
       ...String.raw`@ www * ü a.b. . IN 0 10 1h 192.0.2.1 ::1 "a;b" \" \065 \9 ( ) ; " AB $TTL`.split(' '),
@@ -138,7 +138,7 @@ describe(readZoneFile.name, () => {
       accepted += 1;
       return JSON.stringify(readZoneFile(renderZoneFile(ZONE, records), ZONE)) === JSON.stringify(records);
     });
-    fc.assert(property, { seed: 53, numRuns: 3000 });
+    await fc.assert(property, { seed: 53, numRuns: 3000 });
     expect(accepted).toBeGreaterThan(300);
   });
 });
@@ -179,7 +179,7 @@ describe(readTypedRecord.name, () => {
     },
   );
 
-  it('keeps every byte of a text, on one line of the zone file', () => {
+  it('keeps every byte of a text, on one line of the zone file', async () => {
     const text = fc.string({ unit: 'binary', maxLength: 300 }).map((any) => `a${any.replaceAll(/[\r\n]/g, '')}z`);
     const property = fc.property(text, (value) => {
       const file = renderZoneFile(ZONE, [readTypedRecord({ name: '@', type: 'TXT', value }, ZONE)]);
@@ -187,7 +187,7 @@ describe(readTypedRecord.name, () => {
       const strings = record?.tokens.slice(4).map((token) => decodeString(token.text)) ?? [];
       expect([Buffer.concat(strings).toString(), others]).toEqual([value, []]);
     });
-    fc.assert(property, { seed: 53, numRuns: 200 });
+    await fc.assert(property, { seed: 53, numRuns: 200 });
   });
 });
 

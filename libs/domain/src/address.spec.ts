@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   canonicalAddress,
@@ -21,8 +21,8 @@ describe(canonicalAddress.name, () => {
     expect(canonicalAddress(text)).toBe(spelled);
   });
 
-  it('leaves a canonical address unchanged', () => {
-    fc.assert(
+  it('leaves a canonical address unchanged', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.ipV4(), fc.ipV6()), (text) => {
         const canonical = canonicalAddress(text);
         expect(canonicalAddress(canonical)).toBe(canonical);

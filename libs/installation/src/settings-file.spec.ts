@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { changeSettings, parseSettings } from './settings-file.js';
 
@@ -36,9 +36,9 @@ describe(changeSettings.name, () => {
     expect(changeSettings(text, {})).toBe(text);
   });
 
-  it('reads back what it wrote', () => {
+  it('reads back what it wrote', async () => {
     const settings = fc.dictionary(name, value, { noNullPrototype: true });
-    fc.assert(
+    await fc.assert(
       fc.property(settings, settings, (first, second) => {
         expect(read(changeSettings(changeSettings('', first), second))).toEqual({ ...first, ...second });
       }),
@@ -46,8 +46,8 @@ describe(changeSettings.name, () => {
     );
   });
 
-  it('writes a file that a shell can also read', () => {
-    fc.assert(
+  it('writes a file that a shell can also read', async () => {
+    await fc.assert(
       fc.property(value, (text) => {
         const script = `${changeSettings('', { A: text })}printf %s "$A"`;
         expect(execFileSync('/bin/sh', ['-c', script], { encoding: 'utf8' })).toBe(text);

@@ -1,5 +1,5 @@
 import type { IpvsRealServer, IpvsService, IpvsTable, VirtualServiceKey } from '#libs/domain';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatEndpoint, formatKey } from './key.js';
 import { parseTable } from './parse.js';
@@ -66,8 +66,8 @@ const canonical = (some: IpvsTable): string[] =>
     .sort();
 
 describe(planTable.name, () => {
-  it('plans nothing when the table is as desired, in any order', () => {
-    fc.assert(
+  it('plans nothing when the table is as desired, in any order', async () => {
+    await fc.assert(
       fc.property(table, (desired) => {
         const reordered = [...desired]
           .reverse()
@@ -77,16 +77,16 @@ describe(planTable.name, () => {
     );
   });
 
-  it('transforms any table into any other', () => {
-    fc.assert(
+  it('transforms any table into any other', async () => {
+    await fc.assert(
       fc.property(table, table, (desired, observed) => {
         expect(canonical(play(observed, planTable(desired, observed, ownsAll)))).toEqual(canonical(desired));
       }),
     );
   });
 
-  it('never leaves a service without servers if it has servers before and after', () => {
-    fc.assert(
+  it('never leaves a service without servers if it has servers before and after', async () => {
+    await fc.assert(
       fc.property(table, table, (desired, observed) => {
         const wanted = new Map(desired.map((service) => [formatKey(service.key), service.realServers.length]));
         const had = new Map(observed.map((service) => [formatKey(service.key), service.realServers.length]));
@@ -101,12 +101,12 @@ describe(planTable.name, () => {
     );
   });
 
-  it('never leaves a service without a usable server if it has one before and after', () => {
+  it('never leaves a service without a usable server if it has one before and after', async () => {
     const usable = (some: IpvsTable): Map<string, boolean> =>
       new Map(
         some.map(({ key, realServers }) => [formatKey(key), realServers.some(({ config }) => config.weight > 0)]),
       );
-    fc.assert(
+    await fc.assert(
       fc.property(table, table, (desired, observed) => {
         const [wanted, had] = [usable(desired), usable(observed)];
         play(observed, planTable(desired, observed, ownsAll), (now) => {
@@ -116,8 +116,8 @@ describe(planTable.name, () => {
     );
   });
 
-  it('gives a server weight 0 before it removes it', () => {
-    fc.assert(
+  it('gives a server weight 0 before it removes it', async () => {
+    await fc.assert(
       fc.property(table, table, (desired, observed) => {
         let before = observed;
         for (const step of planTable(desired, observed, ownsAll)) {
@@ -132,8 +132,8 @@ describe(planTable.name, () => {
     );
   });
 
-  it('leaves unmanaged services alone', () => {
-    fc.assert(
+  it('leaves unmanaged services alone', async () => {
+    await fc.assert(
       fc.property(table, (observed) => {
         expect(planTable([], observed, { owns: () => false })).toEqual([]);
       }),
@@ -180,17 +180,17 @@ function poisoned(service: IpvsService, place: string, hostile: string): IpvsSer
 }
 
 describe('rendering and parsing', () => {
-  it('reads back what it wrote', () => {
-    fc.assert(
+  it('reads back what it wrote', async () => {
+    await fc.assert(
       fc.property(table, (desired) => {
         expect(canonical(parseTable(renderRestore(planTable(desired, [], ownsAll))))).toEqual(canonical(desired));
       }),
     );
   });
 
-  it('never turns malicious text in any field into an extra line or argument', () => {
+  it('never turns malicious text in any field into an extra line or argument', async () => {
     const places = ['virtual IP', 'protocol', 'scheduler', 'flag', 'real server'] as const;
-    fc.assert(
+    await fc.assert(
       fc.property(
         services,
         fc.constantFrom(...places),
@@ -214,8 +214,8 @@ describe('rendering and parsing', () => {
     );
   });
 
-  it('finds no error in a generated table', () => {
-    fc.assert(
+  it('finds no error in a generated table', async () => {
+    await fc.assert(
       fc.property(services, (service) => {
         expect(validateService(service)).toEqual([]);
       }),

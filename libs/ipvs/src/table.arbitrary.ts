@@ -7,7 +7,7 @@ import {
   type Tunnel,
   type VirtualServiceKey,
 } from '#libs/domain';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatEndpoint, formatKey } from './key.js';
 
 const address = (family: 'ipv4' | 'ipv6'): fc.Arbitrary<string> =>

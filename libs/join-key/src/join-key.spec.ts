@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DomainError } from '#libs/errors';
 import { formatJoinKey, hashSecret, parseJoinKey, secretMatches, type JoinKey } from './index.js';
@@ -94,8 +94,8 @@ describe(parseJoinKey.name, () => {
     expect(refusal(formatJoinKey({ ...key, addresses: ['127.1'] })).code).toBe('join-key-malformed');
   });
 
-  it('detects every truncation and every changed character', () => {
-    fc.assert(
+  it('detects every truncation and every changed character', async () => {
+    await fc.assert(
       fc.property(fc.nat(text.length - 1), fc.constantFrom('a', 'Z', '7', '-'), (at, letter) => {
         expect(['join-key-truncated', 'join-key-malformed']).toContain(refusal(text.slice(0, at)).code);
         if (text[at] !== letter) refusal(text.slice(0, at) + letter + text.slice(at + 1));
@@ -103,9 +103,9 @@ describe(parseJoinKey.name, () => {
     );
   });
 
-  it('never throws anything but a DomainError', () => {
-    fc.assert(fc.property(fc.string({ unit: 'binary' }), (any) => void refusal(any)));
-    fc.assert(fc.property(fc.string(), (any) => void refusal(`dk1.${any}`)));
+  it('never throws anything but a DomainError', async () => {
+    await fc.assert(fc.property(fc.string({ unit: 'binary' }), (any) => void refusal(any)));
+    await fc.assert(fc.property(fc.string(), (any) => void refusal(`dk1.${any}`)));
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseKeepalived } from './parse.js';
 import { type Directive, renderKeepalived } from './render.js';
@@ -52,8 +52,8 @@ notify "echo 'a b'"
 `);
   });
 
-  it('reads back what it wrote', () => {
-    fc.assert(
+  it('reads back what it wrote', async () => {
+    await fc.assert(
       fc.property(fc.array(directive, { maxLength: 4 }), (directives) => {
         expect(read(renderKeepalived(directives))).toEqual(directives);
       }),

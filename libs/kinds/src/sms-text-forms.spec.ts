@@ -2,8 +2,8 @@ import { assert, nat, oneof, property, string, uint8Array } from 'fast-check';
 import { expect, it } from 'vitest';
 import { formatSmppParameter, parseContact, parseSmppParameter } from './sms-text-forms.js';
 
-it('reads every SMPP parameter as it was written', () => {
-  assert(
+it('reads every SMPP parameter as it was written', async () => {
+  await assert(
     property(nat(0xffff), oneof(uint8Array(), string()), (tag, value) => {
       const parameter = { tag, hex: Buffer.from(value).toString('hex') };
       expect(parseSmppParameter(formatSmppParameter(parameter))).toEqual(parameter);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cpanelMail } from '#libs/contracts';
 import { readCpanelMail } from './cpanel-mail.js';
@@ -222,7 +222,7 @@ describe(readCpanelMail.name, () => {
     expect(() => read({ 'va/shop.example': 'a:b\n'.repeat(200_000) })).toThrow('more mailboxes or forwarders');
   });
 
-  it('never accepts the mail of a provider, whatever lines surround its MX', () => {
+  it('never accepts the mail of a provider, whatever lines surround its MX', async () => {
     const words = String.raw`@ www a..b IN 10 A MX TXT TYPE9 CNAME ( ) " ; \ \# $TTL $INCLUDE`.split(' ');
     const line = fc.array(fc.constantFrom('', ...words), { maxLength: 5 }).map((parts) => parts.join(' '));
     const lines = fc.array(line, { maxLength: 4 });
@@ -232,11 +232,11 @@ describe(readCpanelMail.name, () => {
       if (notes.includes('its MX is smtp.provider.example')) found += 1;
       return acceptsMail === false && notes !== '';
     });
-    fc.assert(property, { seed: 25, numRuns: 2000 });
+    await fc.assert(property, { seed: 25, numRuns: 2000 });
     expect(found).toBeGreaterThan(500);
   });
 
-  it('returns only what the manager accepts, whatever the files contain', () => {
+  it('returns only what the manager accepts, whatever the files contain', async () => {
     const words = [
       'ada',
       '*',
@@ -277,6 +277,6 @@ describe(readCpanelMail.name, () => {
         ).toEqual([]);
       },
     );
-    fc.assert(property, { seed: 25, numRuns: 2000 });
+    await fc.assert(property, { seed: 25, numRuns: 2000 });
   });
 });

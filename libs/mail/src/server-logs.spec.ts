@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { listFailedLogins } from './dovecot-accounts.js';
 import { MessageTrace } from './postfix-output.js';
@@ -29,13 +29,13 @@ describe(MessageTrace.name, () => {
     ]);
   });
 
-  it('returns only valid times from a log that a crash has garbled', () => {
+  it('returns only valid times from a log that a crash has garbled', async () => {
     const garbled = fc.tuple(fc.constantFrom(...LOG), fc.nat(20), fc.string({ maxLength: 2 }));
     const property = fc.property(garbled, ([line, at, junk]) => {
       const lines = trace('postfix', [line.slice(0, at) + junk + line.slice(at + junk.length)]);
       expect(lines.filter((one) => Number.isNaN(Date.parse(one.at)))).toEqual([]);
     });
-    fc.assert(property, { seed: 25, numRuns: 2000 });
+    await fc.assert(property, { seed: 25, numRuns: 2000 });
   });
 });
 

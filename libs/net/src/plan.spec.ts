@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FakeKernel, someNetwork } from './network.arbitrary.js';
 import { NOTHING_MANAGED, type NetworkStep, type DesiredNetwork } from './network.js';
@@ -15,8 +15,8 @@ const vip = (address: string, prefixLength = 32) => ({
 });
 
 describe(planMachineNetwork.name, () => {
-  it('plans nothing more after its plan was applied, whatever the initial state', () => {
-    fc.assert(
+  it('plans nothing more after its plan was applied, whatever the initial state', async () => {
+    await fc.assert(
       fc.property(someNetwork, someNetwork, (first, second) => {
         const kernel = new FakeKernel();
         kernel.carryOut(first);
@@ -26,8 +26,8 @@ describe(planMachineNetwork.name, () => {
     );
   });
 
-  it('restores the original state when the configuration is removed', () => {
-    fc.assert(
+  it('restores the original state when the configuration is removed', async () => {
+    await fc.assert(
       fc.property(fc.array(someNetwork, { maxLength: 4 }), (several) => {
         const kernel = new FakeKernel();
         const before = kernel.text();
@@ -39,8 +39,8 @@ describe(planMachineNetwork.name, () => {
     );
   });
 
-  it('restores settings that were removed externally', () => {
-    fc.assert(
+  it('restores settings that were removed externally', async () => {
+    await fc.assert(
       fc.property(someNetwork, (desired) => {
         const kernel = new FakeKernel();
         kernel.carryOut(desired);
@@ -197,8 +197,8 @@ describe(planMachineNetwork.name, () => {
 });
 
 describe(renderNetworkStep.name, () => {
-  it('never turns malicious text into an extra argument or line', () => {
-    fc.assert(
+  it('never turns malicious text into an extra argument or line', async () => {
+    await fc.assert(
       fc.property(fc.string(), fc.constantFrom('address', 'device', 'rule', 'module', 'setting'), (hostile, where) => {
         const address = { device: 'eth0', address: '10.0.0.80', prefixLength: 32 };
         const rule = { family: 'ipv4', priority: 7480, protocol: null, port: 0, table: 7480 } as const;

@@ -3,7 +3,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { missingIssuer, readBrought } from './brought.js';
 import { certificatesIn } from './life.js';
@@ -88,7 +88,7 @@ describe(readBrought.name, () => {
     expect(new X509Certificate(chainPem).checkPrivateKey(createPrivateKey(keyPem))).toBe(true);
   });
 
-  it('returns the same result however the parts are ordered, saved and pasted', () => {
+  it('returns the same result however the parts are ordered, saved and pasted', async () => {
     const parts = ['leaf.pem', 'mid.pem', 'root.pem', 'sec1.key', 'no.pem'].map(file);
     const ways: ((text: string) => string)[] = [
       (text) => text,
@@ -101,7 +101,7 @@ describe(readBrought.name, () => {
       (text) => text.replaceAll(/^([A-Za-z0-9+/=]{64})\n/gm, '$1'),
     ];
     const order = fc.shuffledSubarray(parts, { minLength: parts.length });
-    fc.assert(
+    await fc.assert(
       fc.property(
         order,
         fc.array(fc.constantFrom(...ways), { minLength: 5, maxLength: 5 }),
@@ -138,10 +138,10 @@ describe(readBrought.name, () => {
     expect(() => readBrought({ certificate: '0\u0082\u0003*binary' }, now)).toThrow(/not PEM/);
   });
 
-  it('never throws anything but an invalid-input error', () => {
+  it('never throws anything but an invalid-input error', async () => {
     const whole = file('leaf.pem') + file('leaf.key');
     const damage = fc.tuple(fc.nat(whole.length), fc.nat(40), fc.string({ unit: 'binary', maxLength: 20 }));
-    fc.assert(
+    await fc.assert(
       fc.property(damage, ([at, length, instead]) => {
         try {
           readBrought({ certificate: whole.slice(0, at) + instead + whole.slice(at + length) }, now);

@@ -48,7 +48,7 @@ export function readBrought({ certificate, key }: BroughtTexts, now: Date): Brou
   }
   assertUsable(pair.leaf, now);
   const chainPem = chainOf(pair.leaf, certificates).map(String).join('');
-  const keyPem = String(pair.key.export({ type: 'pkcs8', format: 'pem' }));
+  const keyPem = pair.key.export({ type: 'pkcs8', format: 'pem' });
   try {
     createSecureContext({ cert: chainPem, key: keyPem });
   } catch (error) {

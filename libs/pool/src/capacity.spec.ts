@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { capacityWithout, type CarryingServer } from './capacity.js';
 
@@ -91,14 +91,14 @@ describe(capacityWithout.name, () => {
     });
   });
 
-  it('accounts for every connection, and reports overload only when the capacity is too small', () => {
+  it('accounts for every connection, and reports overload only when the capacity is too small', async () => {
     const some = fc.record({
       isLeaving: fc.boolean(),
       weight: fc.integer({ min: 1, max: 100 }),
       activeConnections: fc.integer({ min: 0, max: 1000 }),
       upperThreshold: fc.constantFrom(0, 10, 500, 2000),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(some, { maxLength: 8 }), (parts) => {
         const servers = parts.map((part, n) =>
           server(`s${n}`, {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cause, observedPool } from '#libs/contracts';
 import type { IpvsService, IpvsTable, RealServerKey } from '#libs/domain';
@@ -78,8 +78,8 @@ const outages = histories
   .filter(({ second }) => cachedAddresses(inputOf(second)).length > 0);
 
 describe('servers that serve only cached pages', () => {
-  it('get all visitors at once when no server is healthy, whatever the policy and the past', () => {
-    fc.assert(
+  it('get all visitors at once when no server is healthy, whatever the policy and the past', async () => {
+    await fc.assert(
       fc.property(outages, (history) => {
         const { input, after } = live(history);
         expect(addressesInUse(after)).toEqual(cachedAddresses(input));
@@ -89,8 +89,8 @@ describe('servers that serve only cached pages', () => {
     );
   });
 
-  it('leave no failed server in the table to which persistence would send visitors', () => {
-    fc.assert(
+  it('leave no failed server in the table to which persistence would send visitors', async () => {
+    await fc.assert(
       fc.property(outages, (history) => {
         const pinning = { isPersistent: true, expiresQuiescentTemplates: false };
         const { input, after } = live({ ...history, second: { ...history.second, ...pinning } });
@@ -99,8 +99,8 @@ describe('servers that serve only cached pages', () => {
     );
   });
 
-  it('keep the visitors across an agent restart, until the checks have results', () => {
-    fc.assert(
+  it('keep the visitors across an agent restart, until the checks have results', async () => {
+    await fc.assert(
       fc.property(outages, (history) => {
         const { input, after } = live(history);
         let last = after;
@@ -113,8 +113,8 @@ describe('servers that serve only cached pages', () => {
     );
   });
 
-  it('are treated like any failed server while another server is healthy', () => {
-    fc.assert(
+  it('are treated like any failed server while another server is healthy', async () => {
+    await fc.assert(
       fc.property(settings, (setting) => {
         const failures = setting.failures.map((failure) => (failure === 'cached' ? 'plain' : failure));
         const plain = decidePool(inputOf({ ...setting, failures }), null);
@@ -128,16 +128,16 @@ describe('servers that serve only cached pages', () => {
 });
 
 describe('pool decisions for any input', () => {
-  it('are the same for the same input and memory', () => {
-    fc.assert(
+  it('are the same for the same input and memory', async () => {
+    await fc.assert(
       fc.property(histories, (history) => {
         expect(json(live(history))).toEqual(json(live(history)));
       }),
     );
   });
 
-  it('are the same after the memory was saved as JSON and read back', () => {
-    fc.assert(
+  it('are the same after the memory was saved as JSON and read back', async () => {
+    await fc.assert(
       fc.property(histories, (history) => {
         const { input, before, after } = live(history);
         const stored = readPoolMemory(json(before.memory));
@@ -147,8 +147,8 @@ describe('pool decisions for any input', () => {
     );
   });
 
-  it('fit the report’s limits for sentences and cause chains, with one entry for each server', () => {
-    fc.assert(
+  it('fit the report’s limits for sentences and cause chains, with one entry for each server', async () => {
+    await fc.assert(
       fc.property(histories, (history) => {
         const { input, after } = live(history);
         observedPool.parse(after.pool);
@@ -159,8 +159,8 @@ describe('pool decisions for any input', () => {
     );
   });
 
-  it('stop the last serving server only for an admin, with panic off, or for sorry servers', () => {
-    fc.assert(
+  it('stop the last serving server only for an admin, with panic off, or for sorry servers', async () => {
+    await fc.assert(
       fc.property(settings, (setting) => {
         const input = inputOf(setting);
         if (!serves(input.kernel)) return;
@@ -177,8 +177,8 @@ describe('pool decisions for any input', () => {
     );
   });
 
-  it('never empty a table unless an admin asked for that', () => {
-    fc.assert(
+  it('never empty a table unless an admin asked for that', async () => {
+    await fc.assert(
       fc.property(histories, (history) => {
         const { input, before, after } = live(history);
         if (before.service.realServers.length === 0 || after.service.realServers.length > 0) return;
@@ -195,8 +195,8 @@ describe('pool decisions for any input', () => {
     );
   });
 
-  it('do not flap on a constant input', () => {
-    fc.assert(
+  it('do not flap on a constant input', async () => {
+    await fc.assert(
       fc.property(histories, fc.integer({ min: 0, max: 5000 }), (history, tickMs) => {
         const { input, after } = live(history);
         let last = after;
@@ -217,8 +217,8 @@ describe('pool decisions for any input', () => {
     );
   });
 
-  it('keep the state and its time while nothing changes', () => {
-    fc.assert(
+  it('keep the state and its time while nothing changes', async () => {
+    await fc.assert(
       fc.property(histories, fc.integer({ min: 1, max: 3_600_000 }), (history, laterMs) => {
         const { input, after } = live({ ...history, second: { ...history.second, ejected: [] } });
         const later = decidePool({ ...input, kernel: after.service, nowMs: input.nowMs + laterMs }, after.memory);
@@ -230,8 +230,8 @@ describe('pool decisions for any input', () => {
     );
   });
 
-  it('eject no more servers on passive signals than the panic threshold allows, and always leave one', () => {
-    fc.assert(
+  it('eject no more servers on passive signals than the panic threshold allows, and always leave one', async () => {
+    await fc.assert(
       fc.property(settings, (setting) => {
         const calm = decidePool(inputOf({ ...setting, ejected: [] }), null);
         const { pool } = decidePool(inputOf(setting), null);
@@ -243,8 +243,8 @@ describe('pool decisions for any input', () => {
     );
   });
 
-  it('never eject so many healthy servers at once that the pool panics, unless it has sorry servers', () => {
-    fc.assert(
+  it('never eject so many healthy servers at once that the pool panics, unless it has sorry servers', async () => {
+    await fc.assert(
       fc.property(histories, (history) => {
         const { input, before, after } = live(history);
         if (after.pool.state !== 'serving' || input.service.pool.sorryServers.length > 0) return;
@@ -265,8 +265,8 @@ describe('pool decisions for any input', () => {
     );
   });
 
-  it('are reached by applying the plan, after which nothing is left to plan', () => {
-    fc.assert(
+  it('are reached by applying the plan, after which nothing is left to plan', async () => {
+    await fc.assert(
       fc.property(histories, (history) => {
         const { before, after } = live(history);
         const options = { owns: () => true };
@@ -281,8 +281,8 @@ describe('pool decisions for any input', () => {
     );
   });
 
-  it('keep the thresholds, forwarding method and key from the document', () => {
-    fc.assert(
+  it('keep the thresholds, forwarding method and key from the document', async () => {
+    await fc.assert(
       fc.property(settings, (setting) => {
         const servers = setting.servers.map((server, n) => ({
           ...server,
@@ -297,8 +297,8 @@ describe('pool decisions for any input', () => {
     );
   });
 
-  it('say when they will change through the passing of time alone', () => {
-    fc.assert(
+  it('say when they will change through the passing of time alone', async () => {
+    await fc.assert(
       fc.property(histories, (history) => {
         const { input, after } = live(history);
         const { nextDecisionInMs } = after;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { poolPolicy, type NodeLoad } from '#libs/contracts';
 import { decidePool } from './decide-pool.js';
@@ -50,9 +50,9 @@ describe(feedbackAims.name, () => {
     expect(aims([load({ cpuPressurePercent: 90 }), null], 70)).toEqual([100, 100]);
   });
 
-  it('stays within its bounds for any load', () => {
+  it('stays within its bounds for any load', async () => {
     const servers = fc.array(fc.record({ load: fc.option(loadArbitrary), percent: fc.integer({ min: 1, max: 1000 }) }));
-    fc.assert(
+    await fc.assert(
       fc.property(policies, servers, (some, list) => {
         for (const { percent } of feedbackAims(some, list)) {
           expect(percent).toBeGreaterThanOrEqual(some.minPercent);
@@ -95,9 +95,9 @@ function closedLoop(
 }
 
 describe('feedback on nodes whose load follows their weight', () => {
-  it('settles with all nodes about equally busy, whatever their capacity', () => {
+  it('settles with all nodes about equally busy, whatever their capacity', async () => {
     const strengths = fc.array(fc.integer({ min: 2, max: 6 }), { minLength: 2, maxLength: 6 });
-    fc.assert(
+    await fc.assert(
       fc.property(strengths, fc.integer({ min: 30, max: 90 }), (nodes, percent) => {
         const traffic = (nodes.reduce((sum, one) => sum + one, 0) * percent) / 100;
         const { percents, busy } = closedLoop(nodes, traffic, 400);
@@ -113,8 +113,8 @@ describe('feedback on nodes whose load follows their weight', () => {
 });
 
 describe(moveShare.name, () => {
-  it('moves at most one step per interval and reaches a constant target', () => {
-    fc.assert(
+  it('moves at most one step per interval and reaches a constant target', async () => {
+    await fc.assert(
       fc.property(
         policies,
         fc.integer({ min: 1, max: 1000 }),

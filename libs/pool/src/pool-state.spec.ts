@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { aboveWatermark, decidePoolState, quorumReached, type PoolCount } from './pool-state.js';
 import { poolPolicy } from '#libs/contracts';
@@ -26,8 +26,8 @@ const watermarks = fc
   .map(([lowPercent, highPercent]) => ({ lowPercent, highPercent }));
 
 describe(quorumReached.name, () => {
-  it('never flaps on a constant count, whatever the previous state', () => {
-    fc.assert(
+  it('never flaps on a constant count, whatever the previous state', async () => {
+    await fc.assert(
       fc.property(quorum, counts, fc.constantFrom(true, false, null), (policy, count, before) => {
         const once = quorumReached(policy, count, before);
         expect(quorumReached(policy, count, once)).toBe(once);
@@ -35,8 +35,8 @@ describe(quorumReached.name, () => {
     );
   });
 
-  it('is never lost through more healthy weight', () => {
-    fc.assert(
+  it('is never lost through more healthy weight', async () => {
+    await fc.assert(
       fc.property(quorum, counts, fc.integer({ min: 0, max: 50 }), fc.boolean(), (policy, count, more, before) => {
         const healthyWeight = Math.min(count.totalWeight, count.healthyWeight + more);
         if (quorumReached(policy, count, before))
@@ -45,8 +45,8 @@ describe(quorumReached.name, () => {
     );
   });
 
-  it('is regained when all servers are healthy and their weight is sufficient', () => {
-    fc.assert(
+  it('is regained when all servers are healthy and their weight is sufficient', async () => {
+    await fc.assert(
       fc.property(quorum, counts, (policy, count) => {
         const healed = { ...count, healthy: count.total, healthyWeight: count.totalWeight };
         expect(quorumReached(policy, healed, false)).toBe(count.totalWeight >= policy.weight);
@@ -54,8 +54,8 @@ describe(quorumReached.name, () => {
     );
   });
 
-  it('is never reached without a healthy server, however wide the hysteresis', () => {
-    fc.assert(
+  it('is never reached without a healthy server, however wide the hysteresis', async () => {
+    await fc.assert(
       fc.property(quorum, counts, fc.constantFrom(true, false, null), (policy, count, before) => {
         expect(quorumReached(policy, { ...count, healthy: 0, healthyWeight: 0 }, before)).toBe(false);
       }),
@@ -70,8 +70,8 @@ describe(quorumReached.name, () => {
 });
 
 describe(aboveWatermark.name, () => {
-  it('never flaps on a constant count, even when low is above high', () => {
-    fc.assert(
+  it('never flaps on a constant count, even when low is above high', async () => {
+    await fc.assert(
       fc.property(watermarks, counts, fc.constantFrom(true, false, null), (policy, count, before) => {
         const once = aboveWatermark(policy, count, before);
         expect(aboveWatermark(policy, count, once)).toBe(once);
@@ -81,13 +81,13 @@ describe(aboveWatermark.name, () => {
 });
 
 describe(decidePoolState.name, () => {
-  it('always gives a reason, and refuses all clients only without a healthy server or sorry server', () => {
+  it('always gives a reason, and refuses all clients only without a healthy server or sorry server', async () => {
     const policies = fc.record({
       quorum: fc.option(quorum),
       watermarks: fc.option(watermarks),
       panicPercent: fc.integer({ min: 0, max: 100 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(policies, counts, (part, count) => {
         const { state, reason } = decidePoolState({ ...poolPolicy.parse({}), ...part }, count, null);
         expect(reason).not.toBe('');

@@ -1,6 +1,6 @@
 import { poolPolicy, serviceHealth, type DirectorRealServer, type NodeLoad, type PoolPolicy } from '#libs/contracts';
 import { SCHEDULERS, type IpvsService, type Scheduler } from '#libs/domain';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { PoolInput, ServerHealth } from './types.js';
 
 export const NOW = Date.parse('2026-03-01T12:00:00Z');

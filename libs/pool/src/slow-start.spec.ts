@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { WEIGHT_MAX } from '#libs/domain';
 import { rampedWeight, weightScale } from './slow-start.js';
@@ -10,8 +10,8 @@ const policies = fc.record({
 const wanted = fc.oneof(fc.integer({ min: 1, max: 1000 }), fc.integer({ min: 1, max: WEIGHT_MAX }));
 
 describe(rampedWeight.name, () => {
-  it('never falls, stays between 1 and the wanted weight, and ends exactly there', () => {
-    fc.assert(
+  it('never falls, stays between 1 and the wanted weight, and ends exactly there', async () => {
+    await fc.assert(
       fc.property(
         policies,
         wanted,
@@ -27,8 +27,8 @@ describe(rampedWeight.name, () => {
     );
   });
 
-  it('uses at most 60 steps, and each but the last takes at least a second', () => {
-    fc.assert(
+  it('uses at most 60 steps, and each but the last takes at least a second', async () => {
+    await fc.assert(
       fc.property(policies, wanted, (policy, weight) => {
         const steps: number[] = [];
         let elapsed = 0;

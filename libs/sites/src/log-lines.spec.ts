@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseAccessLine, parseErrorLine, parsePhpLine } from './log-lines.js';
 
@@ -51,7 +51,7 @@ describe('a line of the PHP log', () => {
   });
 });
 
-it('gives no invalid time for any damaged line', () => {
+it('gives no invalid time for any damaged line', async () => {
   const samples = [
     `${VISIT} shop 80 260 1797881410.125`,
     `${FAILURE}, request: "GET / HTTP/1.1", host: "shop.example"`,
@@ -60,7 +60,7 @@ it('gives no invalid time for any damaged line', () => {
   const damaged = fc
     .tuple(fc.constantFrom(...samples), fc.nat(160), fc.nat(3), fc.string({ maxLength: 3 }))
     .map(([line, at, length, text]) => line.slice(0, at) + text + line.slice(at + length));
-  fc.assert(
+  await fc.assert(
     fc.property(damaged, (line) => {
       const entries = [parseAccessLine(line), parseErrorLine(line), parsePhpLine(line)];
       expect(

@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DomainError } from '#libs/errors';
 import { renderStoreNginx } from './nginx-files.js';
@@ -105,7 +105,7 @@ describe('configuration files of sites', () => {
     expect(lines).toContain('  two.example.org TWO;');
   });
 
-  it('keep user input within its value, or are not written', () => {
+  it('keep user input within its value, or are not written', async () => {
     const wanted = fc.record({
       user: typed,
       domains: fc.array(typed, { minLength: 1, maxLength: 2 }),
@@ -117,7 +117,7 @@ describe('configuration files of sites', () => {
       usesPageCache: fc.boolean(),
     });
     let written = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(wanted, (one) => {
         const plain = { ...one, user: 'u', store: 's', domains: one.domains.map((_, n) => `a${n}.org`) };
         try {
@@ -137,10 +137,10 @@ describe('configuration files of sites', () => {
     expect(written).toBeGreaterThan(20);
   }, 60_000);
 
-  it('keep the path of a rule within its value', () => {
+  it('keep the path of a rule within its value', async () => {
     const shapeWith = (path: string): unknown => shape(readNginx(renderBoth([site('u', rulesOf('u', path))])));
     const expected = shapeWith('/a');
-    for (const name of fc.sample(typed, { seed: 8, numRuns: 200 }))
+    for (const name of await fc.sample(typed, { seed: 8, numRuns: 200 }))
       expect(shapeWith(`/a${name.replaceAll(/[/\p{Cc}]/gu, '')}`), name).toEqual(expected);
   }, 60_000);
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { selectKeptDays } from './backup-retention.js';
 
@@ -17,7 +17,7 @@ describe(selectKeptDays.name, () => {
     ]);
   });
 
-  it('never deletes a day that it would want later', () => {
+  it('never deletes a day that it would want later', async () => {
     const retentions = fc.record({
       keptDays: fc.integer({ min: 1, max: 9 }),
       keptWeeks: fc.nat(9),
@@ -29,6 +29,6 @@ describe(selectKeptDays.name, () => {
       for (const day of days.toSorted()) kept = selectKeptDays([...kept, day], retention);
       expect(kept).toEqual(selectKeptDays(days, retention));
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 });

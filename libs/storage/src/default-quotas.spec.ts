@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withDefaultLimits } from './default-quotas.js';
 
@@ -19,8 +19,8 @@ describe(withDefaultLimits.name, () => {
     });
   });
 
-  it('leaves the other sites free space, however a site grows between the checks', () => {
-    fc.assert(
+  it('leaves the other sites free space, however a site grows between the checks', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 50 }), (shares) => {
         let [limit, used] = [0, 0];
         for (const share of [...shares, 1, 1, 1]) {

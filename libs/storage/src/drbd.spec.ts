@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseDrbdStatus } from './drbd.js';
 
@@ -27,7 +27,7 @@ describe(parseDrbdStatus.name, () => {
     expect(parseDrbdStatus(`${HEAD}100: ${text}`)).toMatchObject(status);
   });
 
-  it('ignores the status of other devices', () => {
+  it('ignores the status of other devices', async () => {
     const others = fc
       .array(fc.constantFrom(' 0', ' 1', '10', '1000', '1100'))
       .map((minors) => minors.map((minor) => `${minor}: ${SYNCING}`).join(''));
@@ -37,6 +37,6 @@ describe(parseDrbdStatus.name, () => {
         parseDrbdStatus(`100: ${SUSPENDED}`),
       );
     });
-    fc.assert(property, { seed: 84 });
+    await fc.assert(property, { seed: 84 });
   });
 });

@@ -28,7 +28,7 @@ async function createRsaKey(): Promise<HostKey> {
   const modulus = Buffer.concat([Buffer.of(0), partOf(privateKey, 'n')]);
   return {
     publicKey: `ssh-rsa ${encodeStrings('ssh-rsa', partOf(privateKey, 'e'), modulus).toString('base64')}`,
-    privateKey: privateKey.export({ type: 'pkcs1', format: 'pem' }).toString(),
+    privateKey: privateKey.export({ type: 'pkcs1', format: 'pem' }),
   };
 }
 

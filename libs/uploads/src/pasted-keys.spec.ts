@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readPublicKeys } from './pasted-keys.js';
 import { encodeStrings, keyBlobOf, keyFingerprintOf } from './ssh-wire.js';
@@ -61,7 +61,7 @@ describe('pasted public keys', () => {
     expect(read).not.toContain('secret');
   });
 
-  it('are either refused, or stored as plain lines that read the same again', () => {
+  it('are either refused, or stored as plain lines that read the same again', async () => {
     const pieces = fc.constantFrom(
       ED25519,
       RSA,
@@ -74,7 +74,7 @@ describe('pasted public keys', () => {
       '#',
     );
     const texts = fc.array(fc.oneof({ arbitrary: pieces, weight: 4 }, fc.string({ unit: 'binary' })));
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (parts) => {
         const read = readPublicKeys([parts.join('')]);
         if ('fault' in read) return;

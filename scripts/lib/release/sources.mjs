@@ -21,7 +21,7 @@ export async function bundleSources(tree, contents, outfile) {
     bundle: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     minify: true,
     mainFields: ['module', 'main'],
     legalComments: 'none',

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { estimateSeconds, planBatches } from './batches.mjs';
 
@@ -67,7 +67,7 @@ describe(planBatches.name, () => {
     expect(plan(units, ['a', 'b'], 330, { ledger })).toEqual([['b']]);
   });
 
-  it('never plans more than the time, and always starts with the first unit that fits', () => {
+  it('never plans more than the time, and always starts with the first unit that fits', async () => {
     const row = fc.record({ tier: fc.constantFrom(...Object.keys(TIERS)), seconds: fc.integer({ min: 1, max: 900 }) });
     const property = fc.property(
       fc.array(row, { maxLength: 20 }),
@@ -87,6 +87,6 @@ describe(planBatches.name, () => {
         expect(batches[0]?.[0]).toBe(all.find((one) => estimateSeconds([one], planning) <= seconds));
       },
     );
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ApiClient } from '../harness/api-client.js';
 import { type ApiRoute, apiRoutes } from '../harness/api-routes.js';
@@ -186,7 +186,7 @@ const harmless = (body: object): object =>
 
 describe('a flood of mutated requests', () => {
   it(`gives no 5xx in ${RUNS} requests to every route (seed ${SEED}), and each refusal is a problem`, async () => {
-    const shots = fc.sample(
+    const shots = await fc.sample(
       fc.oneof(
         { weight: 4, arbitrary: writes },
         { weight: 2, arbitrary: deepWrites },

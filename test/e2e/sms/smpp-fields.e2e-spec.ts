@@ -212,7 +212,7 @@ describe('messages from phones', () => {
     await deliver({ dataCoding: 0xf4, content: hex('ABCD') });
     const inbox = async (query = '') => (await ask(gateway.http, 'GET', `/inbox${query}`)).body;
     await expect
-      .poll(inbox)
+      .poll(() => inbox())
       .toMatchObject({ messages: [{ from: phoneOf(0), text: 'Grüße a@b.example' }, { text: 'ABCD' }] });
     const { next } = await inbox();
     expect(await inbox(`?after=${String(next)}`)).toEqual({ messages: [], next });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const MACHINES = ['a', 'b', 's'];
 const ROLES = ['web', 'mail', 'manager'];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { judgeCopy } from './secondary-copies.js';
 import { planRepair } from './secondary-repairs.js';
@@ -33,7 +33,7 @@ describe(judgeCopy.name, () => {
 });
 
 describe(planRepair.name, () => {
-  it("leads secondaries from any serials that are too high round to the cluster's", () => {
+  it("leads secondaries from any serials that are too high round to the cluster's", async () => {
     const serial = fc.integer({ min: NOW + 3601, max: NOW + 2 ** 31 - 1 });
     const property = fc.property(fc.array(serial, { minLength: 1, maxLength: 3 }), (serials) => {
       const detour =
@@ -44,7 +44,7 @@ describe(planRepair.name, () => {
         )?.serial ?? 0;
       return serials.every((one) => isHigher(detour, one)) && isHigher(NOW + 600, detour);
     });
-    fc.assert(property, { seed: 58 });
+    await fc.assert(property, { seed: 58 });
   });
 
   it('ends a detour when it was copied, or soon if another secondary waits for it', () => {

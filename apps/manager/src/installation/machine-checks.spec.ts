@@ -15,10 +15,10 @@ const site = (stdout: string, time = '2026-12-21T06:00:00Z'): Site => ({
 
 describe(checkNode.name, () => {
   it.each([
-    ['20.19.0', 'good'],
-    ['24.1.0', 'good'],
-    ['20.18.3', 'fault'],
-    ['18.20.4', 'fault'],
+    ['26.0.0', 'good'],
+    ['27.1.0', 'good'],
+    ['25.9.0', 'fault'],
+    ['24.24.0', 'fault'],
   ])('rates version %s as %s', (version, state) => {
     expect(checkNode(version).state).toBe(state);
   });

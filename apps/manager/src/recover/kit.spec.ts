@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseKit, readKit } from './kit.js';
 
@@ -26,12 +26,12 @@ describe('a recovery kit', () => {
     expect(() => parseKit(Buffer.from(TEXT.replace('/mnt', 'mnt')), 'kit')).toThrow('its field location.path');
   });
 
-  it('is refused without its secrets, wherever it is cut off', () => {
+  it('is refused without its secrets, wherever it is cut off', async () => {
     const property = fc.property(fc.nat(TEXT.length - 3), fc.stringMatching(/^[^}]*$/), (length, rest) => {
       const bytes = Buffer.from(TEXT.slice(0, length) + rest);
       expect(() => parseKit(bytes, 'kit')).toThrow(/^kit is not a usable recovery kit: (?!.*SECRET)/);
     });
-    fc.assert(property, { seed: 1 });
+    await fc.assert(property, { seed: 1 });
   });
 
   it('is not searched for in an endless file', async () => {

@@ -1,16 +1,15 @@
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { directoryDefinition } from './directory-definition.js';
 import { ServiceCatalogue } from './service-catalogue.js';
 
 describe('a directory in the catalogue', () => {
-  it('has a path that means the same to the kernel and in rsyncd.conf', () => {
+  it('has a path that means the same to the kernel and in rsyncd.conf', async () => {
     const piece = fc.constantFrom('/', '/', '/a', '/b c', '.', '..', '%', '\\', ' ', '\n', 'ü');
-    const accepted = fc
-      .sample(fc.array(piece, { maxLength: 5 }), { seed: 41, numRuns: 3000 })
+    const accepted = (await fc.sample(fc.array(piece, { maxLength: 5 }), { seed: 41, numRuns: 3000 }))
       .map((pieces) => pieces.join(''))
       .filter((directory) => directoryDefinition.safeParse({ name: 'spool', directory }).success);
     expect(accepted).toEqual(expect.arrayContaining(['/a', '/a/b c']));

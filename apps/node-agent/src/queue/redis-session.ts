@@ -36,8 +36,10 @@ const CLOSE_TIMEOUT_MS = 2000;
  */
 const ENDS_SESSION = /NOAUTH|WRONGPASS|NOPERM|BUSY|LOADING|Connection is closed|ECONN|EPIPE/;
 
-function redisOptions(access: RedisAccess): RedisOptions {
+function redisOptions(access: RedisAccess): Omit<RedisOptions, 'replyMapping'> {
   return {
+    // With protocol 3, ioredis would send commands that a node's user may not run.
+    protocol: 2,
     host: access.address,
     port: access.port,
     username: access.username,

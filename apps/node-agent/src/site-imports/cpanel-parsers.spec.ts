@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { cpanelAccount } from '#libs/contracts';
 import { parseCrontab } from './cron/parse-crontab.js';
@@ -81,7 +81,7 @@ describe(parseCrontab.name, () => {
   });
 });
 
-it('reads only valid objects from damaged files', () => {
+it('reads only valid objects from damaged files', async () => {
   const piece = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.constantFrom('\n', '\n@daily ', '* * ', `\n${login('a')}`, `\n${grant('a', '%')}`),
@@ -91,7 +91,7 @@ it('reads only valid objects from damaged files', () => {
     const { cronJobs } = parseCrontab(pieces.join(''), MOVED);
     expect(cpanelAccount.safeParse({ databases: DATABASES, users, cronJobs, notes: [] }).error).toBeUndefined();
   });
-  fc.assert(isValid, { seed: 20_261_227, numRuns: 300 });
+  await fc.assert(isValid, { seed: 20_261_227, numRuns: 300 });
 });
 
 it.each(['\n', '\r\n', '\r'])('reads a crontab whose lines end with %j', (end) => {

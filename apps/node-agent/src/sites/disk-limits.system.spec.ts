@@ -1,7 +1,7 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, readFile, truncate } from 'node:fs/promises';
-import { request } from 'node:http';
+import { type IncomingMessage, request } from 'node:http';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
@@ -72,7 +72,7 @@ describe.skipIf(!canServe)("the node's disk", { timeout: 120_000 }, () => {
   });
 
   it('still holds a body for which it has space', async () => {
-    const [answer] = (await once(begin(plain, '/', Buffer.alloc(20 * MB)), 'response')) as [NodeJS.ReadableStream];
+    const [answer] = (await once(begin(plain, '/', Buffer.alloc(20 * MB)), 'response')) as [IncomingMessage];
     expect(String(await once(answer, 'data'))).toBe(String(20 * MB));
   });
 

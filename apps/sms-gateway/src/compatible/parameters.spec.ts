@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { Parameters } from './parameters.js';
 
 describe(Parameters.name, () => {
-  it('reads any text and any octets from one query', () => {
-    assert(
+  it('reads any text and any octets from one query', async () => {
+    await assert(
       property(string({ unit: 'grapheme', minLength: 1 }), uint8Array({ minLength: 1 }), (text, octets) => {
         const escaped = Buffer.from(octets).toString('hex').replaceAll(/../g, '%$&');
         const read = new Parameters().addForm(`${new URLSearchParams({ Text: text }).toString()}&udh=${escaped}`);

@@ -43,9 +43,7 @@ export class Parameters {
           ? 'utf-16le'
           : 'utf-16be'
         : charset;
-      const decoder = new TextDecoder(label, { fatal: true });
-      // Without `stream`, some versions of Node.js decode Windows-1252 as Latin-1, which has no euro sign.
-      return decoder.decode(octets, { stream: true }) + decoder.decode();
+      return new TextDecoder(label, { fatal: true }).decode(octets);
     } catch {
       throw invalid(`The parameter ${name} is not valid in its charset, or that charset is unknown.`);
     }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { SmsLink } from '#libs/contracts';
 import { FakeProvider } from '../dispatch/testing/dispatch-fixture.js';
@@ -81,7 +81,7 @@ const phase = fc.record({
 });
 
 it('never allows two binds, and finds a holder without the journal once all gateways reach each other', async () => {
-  const property = fc.asyncProperty(fc.array(phase, { maxLength: 10 }), async (phases) => {
+  const property = fc.property(fc.array(phase, { maxLength: 10 }), async (phases) => {
     const simulation = new Simulation();
     for (const { leasedId, restartedId, losses, steps } of phases) {
       simulation.leasedId = leasedId;

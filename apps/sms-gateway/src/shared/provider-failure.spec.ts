@@ -17,9 +17,9 @@ describe(describeFailure.name, () => {
     expect(providerFailureOf({ reason })).toEqual(providerFailure);
   });
 
-  it('returns a field that the journal accepts, for any input', () => {
+  it('returns a field that the journal accepts, for any input', async () => {
     const text = string({ unit: 'binary', size: 'medium' });
-    assert(
+    await assert(
       property(text, text, (state, error) => {
         const { providerFailure } = describeFailure(state.repeat(5), '7'.repeat(5 * state.length) + error);
         expect(messageReceipt.shape.providerFailure.safeParse(providerFailure).error).toBeUndefined();

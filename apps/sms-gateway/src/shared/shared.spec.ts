@@ -1,4 +1,4 @@
-import { array, assert, asyncProperty, integer } from 'fast-check';
+import { array, assert, property, integer } from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { wholeCharacters } from '#libs/sms';
 import { waitMs } from './backoff.js';
@@ -11,7 +11,7 @@ const soon = (): Promise<void> => new Promise((resolve) => setImmediate(resolve)
 describe(Batches.name, () => {
   it('gives each item its own result, and keeps batches within their limits', async () => {
     await assert(
-      asyncProperty(
+      property(
         array(integer({ min: 0, max: 3 }), { minLength: 1, maxLength: 60 }),
         integer({ min: 1, max: 7 }),
         integer({ min: 1, max: 3 }),

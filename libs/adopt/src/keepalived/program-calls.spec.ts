@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { commandOf, markedCall } from './program-calls.js';
 
@@ -11,7 +11,7 @@ const wordsOf = (command: readonly string[], address: string, port: number): str
 const PRINT = ['/usr/bin/printf', '%s\\0'];
 
 describe(commandOf.name, () => {
-  it('passes the same arguments to the program as keepalived does, whatever they contain', () => {
+  it('passes the same arguments to the program as keepalived does, whatever they contain', async () => {
     const special = fc.constantFrom(
       '$1',
       '"',
@@ -28,7 +28,7 @@ describe(commandOf.name, () => {
       '',
     );
     const word = fc.array(special, { maxLength: 2 }).map((parts) => parts.join(''));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { minLength: 10, maxLength: 15 }), (words) => {
         const call = markedCall([...PRINT, ...words], { address: '10.0.0.1', port: 80 }, true);
         expect(wordsOf(commandOf(call, 80) ?? [], '10.0.0.1', 80)).toEqual(words);

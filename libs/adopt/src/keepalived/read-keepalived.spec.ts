@@ -1,5 +1,5 @@
 import { DomainError, TEXT_MAX } from '#libs/errors';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { IpvsService } from '#libs/domain';
 import { plainServices } from '../service.arbitrary.js';
@@ -52,8 +52,8 @@ const refusalOf = (text: string): string => {
 const servedServices = plainServices.map((services) => services.filter(({ realServers }) => realServers.length > 0));
 
 describe(readKeepalived.name, () => {
-  it('reads what was written', () => {
-    fc.assert(
+  it('reads what was written', async () => {
+    await fc.assert(
       fc.property(servedServices, (services) => {
         const { services: read, notTaken } = readKeepalived(services.map(render).join('\n'));
         expect(read.map(({ key, config, realServers }) => ({ key, config, realServers }))).toEqual(services);
@@ -62,8 +62,8 @@ describe(readKeepalived.name, () => {
     );
   });
 
-  it('lists an unknown directive, wherever it appears', () => {
-    fc.assert(
+  it('lists an unknown directive, wherever it appears', async () => {
+    await fc.assert(
       fc.property(servedServices, fc.nat(), (services, where) => {
         const lines = services.map(render).join('\n').split('\n');
         const at = where % (lines.length + 1);
@@ -75,7 +75,7 @@ describe(readKeepalived.name, () => {
     );
   });
 
-  it('either parses any text or rejects it with a line and column', () => {
+  it('either parses any text or rejects it with a line and column', async () => {
     const words = [
       'virtual_server',
       '10.0.0.1',
@@ -93,7 +93,7 @@ describe(readKeepalived.name, () => {
     ];
     const more = ['real_server', 'TCP_CHECK', 'include x', '@host', 'fwmark 7', 'group G', 'weight', '!', '-1', 'é'];
     const texts = fc.array(fc.constantFrom(...words, ...more), { maxLength: 60 }).map((parts) => parts.join(' '));
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (text) => {
         const refusal = refusalOf(text);
         expect(refusal === '' || /^keepalived\.conf, line \d+, column \d+: .+\.$/.test(refusal)).toBe(true);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { IpvsService } from '#libs/domain';
 import { DomainError } from '#libs/errors';
@@ -42,8 +42,8 @@ const refusalOf = (text: string): string => {
 };
 
 describe(readLdirectord.name, () => {
-  it('reads what was written', () => {
-    fc.assert(
+  it('reads what was written', async () => {
+    await fc.assert(
       fc.property(plainServices, (services) => {
         const { services: read, notTaken } = readLdirectord(services.map(render).join('\n'));
         expect(read.map(({ key, config, realServers }) => ({ key, config, realServers }))).toEqual(services);
@@ -52,8 +52,8 @@ describe(readLdirectord.name, () => {
     );
   });
 
-  it('lists an unknown directive, wherever it appears', () => {
-    fc.assert(
+  it('lists an unknown directive, wherever it appears', async () => {
+    await fc.assert(
       fc.property(plainServices, fc.nat(), (services, where) => {
         const lines = services.map(render).join('\n').split('\n');
         const at = where % (lines.length + 1);
@@ -66,7 +66,7 @@ describe(readLdirectord.name, () => {
     );
   });
 
-  it('either parses any text or rejects it with a line and column', () => {
+  it('either parses any text or rejects it with a line and column', async () => {
     const words = [
       'virtual=',
       'virtual6=',
@@ -81,7 +81,7 @@ describe(readLdirectord.name, () => {
       '7',
     ];
     const texts = fc.array(fc.constantFrom(...words, 'request="x"', '#', 'checktype=2', ' '), { maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(texts, (parts) => {
         const refusal = refusalOf(parts.join(''));
         expect(refusal === '' || /^ldirectord\.cf, line \d+, column \d+: .+\.$/.test(refusal)).toBe(true);

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DueHeap } from './due-heap.js';
 
 describe(DueHeap.name, () => {
-  it('returns only the entries that are due, in time order', () => {
-    fc.assert(
+  it('returns only the entries that are due, in time order', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 100 })), fc.integer({ min: 0, max: 100 }), (times, nowMs) => {
         const heap = new DueHeap<number>();
         for (const time of times) heap.push(time, time);

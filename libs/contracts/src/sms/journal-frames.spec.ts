@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { frameOf, FrameReader } from './journal-frames.js';
 
 describe(FrameReader.name, () => {
-  it('returns what was written, however the stream is split', () => {
-    assert(
+  it('returns what was written, however the stream is split', async () => {
+    await assert(
       property(array(jsonValue(), { minLength: 1 }), integer({ min: 1, max: 50 }), (messages, step) => {
         const stream = Buffer.concat(messages.map(frameOf));
         const read: unknown[] = [];

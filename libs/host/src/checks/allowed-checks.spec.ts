@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { formatAllowedCheck, listAllowedUsers } from './allowed-checks.js';
 
@@ -6,8 +6,8 @@ const word = fc.oneof(fc.string({ unit: 'binary' }), fc.constantFrom('...', '"',
 const words = fc.array(word, { minLength: 1, maxLength: 5 });
 
 describe('the list of allowed checks', () => {
-  it('allows exactly the words that a line was written for', () => {
-    fc.assert(
+  it('allows exactly the words that a line was written for', async () => {
+    await fc.assert(
       fc.property(words, word, (argv, more) => {
         const list = formatAllowedCheck({ kind: 'program', user: 'nobody', words: argv });
         expect(listAllowedUsers(list, 'program', argv)).toEqual(['nobody']);

@@ -34,7 +34,8 @@ export interface Runner {
 const RUNNER_SCRIPT = embedFile(import.meta.url, './cron-runner.pl');
 const LOG_BYTES = 32_768;
 /** The number of prctl(2), which `perl-base` has no header file for. */
-const PRCTL = String({ x64: 157, arm64: 167 }[arch()] ?? 0);
+const PRCTL_NUMBERS: Partial<Record<NodeJS.Architecture, number>> = { x64: 157, arm64: 167 };
+const PRCTL = String(PRCTL_NUMBERS[arch()] ?? 0);
 
 const nameLog = (run: JobRun): string => `${run.siteId}.${run.jobId}.${nameRun(run)}`;
 const markerOf = (run: JobRun): string => `cron-${nameLog(run)}`;

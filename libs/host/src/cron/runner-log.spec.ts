@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readRunnerLog } from './runner-log.js';
 
-it("never takes a job's output for the runner's own lines", () => {
+it("never takes a job's output for the runner's own lines", async () => {
   const line = fc.oneof(fc.string(), fc.constantFrom('exited 0 1', 'passed', 'lost 5 X', 'started 9'));
   const property = fc.property(fc.array(line), (lines) => {
     const output = lines.join('\n');
@@ -15,7 +15,7 @@ it("never takes a job's output for the runner's own lines", () => {
       errors: [],
     });
   });
-  fc.assert(property, { seed: 27 });
+  await fc.assert(property, { seed: 27 });
 });
 
 it('ignores a line that is still being written', () => {

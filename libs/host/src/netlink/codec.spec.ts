@@ -1,5 +1,5 @@
 import type { IpvsRealServer, Tunnel, VirtualServiceConfig, VirtualServiceKey } from '#libs/domain';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { addressOfWords, wordsOfAddress } from './address-words.js';
 import { readCounters, readDaemon, readTimeouts, writeDaemon, writeTimeouts } from './globals-codec.js';
@@ -77,8 +77,8 @@ const fieldsOf = (one: IpvsRealServer): ServerFields => {
 };
 
 describe('encoding and decoding netlink messages', () => {
-  it('preserves a service', () => {
-    fc.assert(
+  it('preserves a service', async () => {
+    await fc.assert(
       fc.property(
         key.chain((one) => config(one).map((two) => [one, two] as const)),
         ([one, two]) => {
@@ -89,16 +89,16 @@ describe('encoding and decoding netlink messages', () => {
     );
   });
 
-  it('preserves a server', () => {
-    fc.assert(
+  it('preserves a server', async () => {
+    await fc.assert(
       fc.property(server, (one) => {
         expect(new KnownServer(fieldsOf(one)).server).toEqual(one);
       }),
     );
   });
 
-  it('treats a server as changed exactly when a field differs', () => {
-    fc.assert(
+  it('treats a server as changed exactly when a field differs', async () => {
+    await fc.assert(
       fc.property(server, server, (one, other) => {
         const known = new KnownServer(fieldsOf(one));
         expect(known.isSame(fieldsOf(one))).toBe(true);

@@ -5,7 +5,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { SMTPServer } from 'smtp-server';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { freePort } from '#libs/testing';
@@ -63,7 +63,7 @@ describe.runIf(process.getuid?.() === 0 && existsSync('/usr/bin/msmtp'))('the ma
 
   it('takes any text in SMTP as the body, and never as commands', { timeout: 240_000 }, async () => {
     const line = fc.oneof(fc.constantFrom('', '.', '..', '. ', 'QUIT', 'RCPT TO:<eve@example.org>'), fc.string());
-    const isUnchanged = fc.asyncProperty(fc.array(line), async (lines) => {
+    const isUnchanged = fc.property(fc.array(line), async (lines) => {
       const body = lines.map((text) => `${text}\r\n`).join('');
       const stuffed = body.replaceAll(/^\./gm, '..');
       const sending = promisify(execFile)('perl', [join(directory, 'sendmail.pl'), '-bs']);

@@ -1,5 +1,5 @@
 import { execFileSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { Lookups } from './lookups.js';
 import { SpfFault } from './spf-record.js';
@@ -62,7 +62,7 @@ async function evaluate(dns: DnsTable): Promise<string> {
 }
 
 it('evaluates SPF records as pyspf does', async () => {
-  const tables = fc.sample(table, { seed: 7208, numRuns: 1000 });
+  const tables = await fc.sample(table, { seed: 7208, numRuns: 1000 });
   const printed = execFileSync('/usr/bin/python3', ['-c', PYSPF], { input: JSON.stringify(tables), encoding: 'utf8' });
   const expected = printed.trimEnd().split('\n');
   expect(new Set(expected).size).toBe(6);

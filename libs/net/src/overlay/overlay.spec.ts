@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { hasExit, parseExits } from './exits.js';
 import { type DesiredSegment, parseForwardingEntries, parseReturnRouting, planSegment } from './segment.js';
@@ -29,13 +29,13 @@ describe('the tunnel', () => {
     peers: numbers.map((hostNumber) => ({ hostNumber, publicKey: `key-${hostNumber}`, endpoints: ['192.0.2.1'] })),
   });
 
-  it('keeps whichever endpoints WireGuard has learned, and does not read the private key', () => {
+  it('keeps whichever endpoints WireGuard has learned, and does not read the private key', async () => {
     const property = fc.property(peers, (list) => {
       const tunnel = parseTunnel(dumpOf(list));
       expect(json(tunnel)).not.toContain('secret');
       expect(planTunnel(desiredOf(list.map(({ hostNumber }) => hostNumber)), tunnel)).toEqual([]);
     });
-    fc.assert(property, SEEDED);
+    await fc.assert(property, SEEDED);
   });
 
   it('replaces a peer without touching the others', () => {
@@ -100,7 +100,7 @@ describe('the segment', () => {
   });
 });
 
-it('orders the exits as the kernel does, however the routes are listed', () => {
+it('orders the exits as the kernel does, however the routes are listed', async () => {
   const routes = [
     { dst: 'default', gateway: '10.0.0.1', dev: 'eth1', metric: 200 },
     { dst: 'default', metric: 100, nexthops: [{ gateway: '172.31.1.1', dev: 'eth0' }] },
@@ -117,7 +117,7 @@ it('orders the exits as the kernel does, however the routes are listed', () => {
       { destination: null, gateway: '172.31.1.1', device: 'eth0' },
     ]);
   });
-  fc.assert(property, SEEDED);
+  await fc.assert(property, SEEDED);
 });
 
 it('finds no exit through a gateway of the other family', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, it } from 'vitest';
 import { serveNfs, type TestExport, type TestNfsServer } from '../testing/nfs-server.js';
 import { holdPort, serve, type TestServer } from '../testing/rpc-server.js';
@@ -175,7 +175,7 @@ describe(examine.name, () => {
     const fault = fc.record({ skipped: fc.nat(12), at: fc.nat(400), byte: fc.nat(255), isCut: fc.boolean() });
     const versions = fc.constantFrom<NfsVersion[]>(['3'], ['4.0'], ['4.2'], ['3', '4.1']);
     await fc.assert(
-      fc.asyncProperty(versions, fault, async (spoken, { skipped, at, byte, isCut }) => {
+      fc.property(versions, fault, async (spoken, { skipped, at, byte, isCut }) => {
         let answers = 0;
         const server = await serveNfs({ versions: spoken }, (message) => {
           answers += 1;

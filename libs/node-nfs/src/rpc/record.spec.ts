@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RecordReader, toRecord } from './record.js';
 
@@ -26,8 +26,8 @@ const toWire = (fragments: readonly Uint8Array[]): Buffer =>
   Buffer.concat(fragments.map((bytes, place) => fragment(bytes, place === fragments.length - 1)));
 
 describe(RecordReader.name, () => {
-  it('reassembles records, however they are split into fragments and chunks', () => {
-    fc.assert(
+  it('reassembles records, however they are split into fragments and chunks', async () => {
+    await fc.assert(
       fc.property(
         fc.array(record, { maxLength: 5 }),
         fc.array(fc.integer({ min: 1, max: 40 }), { minLength: 1, maxLength: 6 }),
@@ -43,8 +43,8 @@ describe(RecordReader.name, () => {
     );
   });
 
-  it('returns nothing for a truncated record', () => {
-    fc.assert(
+  it('returns nothing for a truncated record', async () => {
+    await fc.assert(
       fc.property(record, fc.nat(), (fragments, length) => {
         const wire = toWire(fragments);
         expect([...new RecordReader(1000).push(wire.subarray(0, length % wire.length))]).toEqual([]);

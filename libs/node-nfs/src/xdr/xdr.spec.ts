@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { RpcError } from '../errors.js';
 import { XdrReader } from './reader.js';
@@ -32,8 +32,8 @@ function read(bytes: Buffer): unknown {
 }
 
 describe(XdrReader.name, () => {
-  it('reads what the writer wrote, aligned to four bytes', () => {
-    fc.assert(
+  it('reads what the writer wrote, aligned to four bytes', async () => {
+    await fc.assert(
       fc.property(value, (one) => {
         const bytes = write(one);
         expect(bytes.length % 4).toBe(0);
@@ -43,8 +43,8 @@ describe(XdrReader.name, () => {
     );
   });
 
-  it('rejects truncated input', () => {
-    fc.assert(
+  it('rejects truncated input', async () => {
+    await fc.assert(
       fc.property(value, fc.nat(), (one, cut) => {
         const bytes = write(one);
         expect(() => read(bytes.subarray(0, cut % bytes.length))).toThrow(RpcError);
@@ -53,8 +53,8 @@ describe(XdrReader.name, () => {
     );
   });
 
-  it('throws only RpcError, whatever the bytes are', () => {
-    fc.assert(
+  it('throws only RpcError, whatever the bytes are', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         const reader = new XdrReader(Buffer.from(bytes));
         try {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DrainForecast, type DrainOutlook } from './drain-forecast.js';
 
@@ -17,8 +17,8 @@ function afterCounting(
 const decay = (from: number, halfLife: number) => (second: number) => Math.round(from * 0.5 ** (second / halfLife));
 
 describe(DrainForecast.name, () => {
-  it('predicts the end of a decay to within 25 percent', () => {
-    fc.assert(
+  it('predicts the end of a decay to within 25 percent', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 200, max: 100_000 }), fc.integer({ min: 15, max: 300 }), (from, halfLife) => {
         const seconds = 60;
         const { emptyInSeconds, endingPerMinute } = afterCounting(seconds, decay(from, halfLife));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { leastHealthy } from '../members.js';
 import {
@@ -84,13 +84,13 @@ describe(judgePassively.name, () => {
     expect(out(new Watch().look(0, samples, { healthyIds: ['b'] }))).toEqual([]);
   });
 
-  it('never leaves fewer servers in rotation than the panic threshold allows', () => {
+  it('never leaves fewer servers in rotation than the panic threshold allows', async () => {
     const sample = fc.tuple(fc.integer({ min: 0, max: 30 }), fc.integer({ min: 0, max: 30 }));
     const looks = fc.array(
       fc.record({ after: fc.integer({ min: 0, max: 60 }), samples: fc.tuple(sample, sample, sample, sample) }),
       { maxLength: 30 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(looks, fc.integer({ min: 0, max: 100 }), (list, panicPercent) => {
         const watch = new Watch();
         for (const { after, samples } of list) {

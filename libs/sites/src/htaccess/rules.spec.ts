@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decideAccess } from './decide.js';
 import { compilePattern } from './pattern.js';
@@ -111,7 +111,7 @@ describe(compileHtaccess.name, () => {
     expect([isClosed('/composer.json', rules), isClosed('/index.php', rules)]).toEqual([isHiding, false]);
   });
 
-  it('never lets any text below a denial open it, unless the text grants access', () => {
+  it('never lets any text below a denial open it, unless the text grants access', async () => {
     const parts = String.raw`( ) [ ] { } | * + ? ^ $ . \ - , " ' / ! a Z 0 é (?: (?! (?i) (?< \w \1 [a-z] [:alpha:] %{ %1 $1`;
     const word = fc.array(fc.constantFrom(...parts.split(' ')), { maxLength: 5 }).map((list) => list.join(''));
     const starts = `<Files ,<FilesMatch ,<If ,<Else,</Files>,Deny from ,Require not ip ,RewriteRule ,RewriteCond ,SetEnvIf a ,RedirectMatch 403 ,AddHandler cgi-script ,`;
@@ -121,7 +121,7 @@ describe(compileHtaccess.name, () => {
       word,
       fc.constantFrom('', '>', ' [F]', ' [L,E=a:%1]', '\\'),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(line), (lines) => {
         const inner = compile(
           '/a/',

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { servedRedirect } from '#libs/contracts';
 import { readRedirectTarget, readRulePath } from './rule-input.js';
@@ -45,8 +45,8 @@ describe('the path of a rule', () => {
     expect(readRulePath(text, true)).toEqual({ refusal: expect.stringContaining(words) as string });
   });
 
-  it('is accepted only in a form that nodes accept', () => {
-    const values = fc.sample(texts, SEEDED).map((text) => readRulePath(text, false));
+  it('is accepted only in a form that nodes accept', async () => {
+    const values = (await fc.sample(texts, SEEDED)).map((text) => readRulePath(text, false));
     const accepted = values.flatMap((read) => ('value' in read ? read.value : []));
     expect(accepted.length).toBeGreaterThan(500);
     expect(accepted.filter((value) => !servedRedirect.shape.path.safeParse(value).success)).toEqual([]);
@@ -69,10 +69,10 @@ describe('the target of a redirect', () => {
     },
   );
 
-  it('is accepted only in a form that nodes accept', () => {
-    const values = fc
-      .sample(texts, SEEDED)
-      .flatMap((text) => [text, `https://a.example${text}`].map(readRedirectTarget));
+  it('is accepted only in a form that nodes accept', async () => {
+    const values = (await fc.sample(texts, SEEDED)).flatMap((text) =>
+      [text, `https://a.example${text}`].map(readRedirectTarget),
+    );
     const accepted = values.flatMap((read) => ('value' in read ? read.value : []));
     expect(accepted.length).toBeGreaterThan(2000);
     expect(accepted.filter((value) => !servedRedirect.shape.target.safeParse(value).success)).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodePdu, encodePdu, type PduOf } from '../wire/pdu.js';
 import { LANGUAGES } from './alphabet-tables.js';
@@ -41,11 +41,11 @@ describe('the national tables', () => {
     expect(receive(header, hex(septets))).toEqual({ text, warning: null, part: null });
   });
 
-  it('give back any text of any pair of tables, with the elements in any order, packed or not', () => {
+  it('give back any text of any pair of tables, with the elements in any order, packed or not', async () => {
     const language = fc.constantFrom(...LANGUAGES);
     const elementOrder = fc.shuffledSubarray([0, 1, 2], { minLength: 3 });
     const picks = fc.array(fc.nat(), { maxLength: 70 });
-    fc.assert(
+    await fc.assert(
       fc.property(language, language, elementOrder, picks, fc.boolean(), fc.boolean(), (...given) => {
         const [[lockingId, { locking }], [singleId, { single }], order, chosen, isWide, isPacked] = given;
         const characters = [
@@ -88,12 +88,12 @@ describe('the national tables', () => {
     expect(receive(header, octets)).toMatchObject({ text, warning: expect.stringMatching(warning) as string });
   });
 
-  it('read any header and any octets, and never hide a replaced character', () => {
+  it('read any header and any octets, and never hide a replaced character', async () => {
     const element = fc.oneof(
       fc.tuple(fc.constantFrom(0x24, 0x25), fc.constant(1), fc.nat(16)),
       fc.array(fc.nat(255), { maxLength: 4 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(element, { maxLength: 4 }),
         fc.uint8Array({ max: 127, maxLength: 40 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodePdu, encodePdu, type PduOf } from '../wire/pdu.js';
 import { DATA_CODING, decodeText, encodeText, type Encoding } from './encoding.js';
@@ -31,14 +31,14 @@ function received(text: string): string | null {
 }
 
 describe('texts', () => {
-  it('arrive as they were written, in as many parts as it takes', () => {
-    fc.assert(
+  it('arrive as they were written, in as many parts as it takes', async () => {
+    await fc.assert(
       fc.property(gsmText, (text) => {
         expect(received(text)).toBe(text);
       }),
       { seed: 3, numRuns: 100 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(anyText, (text) => {
         expect(received(text)).toBe(text);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type CommandName, COMMANDS } from './commands.js';
 import { PduFault } from './byte-reader.js';
@@ -47,8 +47,8 @@ const anyPdu = fc.constantFrom(...names).chain((command) => {
 });
 
 describe('SMPP PDUs', () => {
-  it('are read as they were written, and never past their end', () => {
-    fc.assert(
+  it('are read as they were written, and never past their end', async () => {
+    await fc.assert(
       fc.property(anyPdu, fc.nat(), (pdu, place) => {
         const bytes = encodePdu(pdu as OutgoingPdu);
         expect(decodePdu(bytes)).toEqual(pdu);
@@ -128,8 +128,8 @@ describe('SMPP PDUs', () => {
 });
 
 describe(Frames.name, () => {
-  it('splits a stream into PDUs, however it arrives', () => {
-    fc.assert(
+  it('splits a stream into PDUs, however it arrives', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.uint8Array({ maxLength: 300 }), { minLength: 1, maxLength: 8 }),
         fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 20 }),

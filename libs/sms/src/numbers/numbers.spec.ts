@@ -31,9 +31,9 @@ describe(readPhoneNumber.name, () => {
     expect(readPhoneNumber(text, null)).toEqual({ fault: expect.stringContaining(fault) as string });
   });
 
-  it('reads a number of any country in all of its forms', () => {
+  it('reads a number of any country in all of its forms', async () => {
     const countries = Object.keys(examples) as CountryCode[];
-    assert(
+    await assert(
       property(constantFrom(...countries), integer({ min: 0, max: 3 }), (country, form) => {
         const number = getExampleNumber(country, examples);
         if (number === undefined) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { resolveAddress, TON } from './received-address.js';
 
@@ -33,7 +33,7 @@ describe(resolveAddress.name, () => {
     expect(resolveAddress({ address: written, ton }, country)).toEqual({ address, kind });
   });
 
-  it('finds a mobile number of its country in every form and with every type of number', () => {
+  it('finds a mobile number of its country in every form and with every type of number', async () => {
     const ranges = fc.constantFrom(
       { country: 'GB', code: '44', trunk: '0', begin: '7400' },
       { country: 'DE', code: '49', trunk: '0', begin: '15112' },
@@ -41,7 +41,7 @@ describe(resolveAddress.name, () => {
       { country: 'RU', code: '7', trunk: '8', begin: '9161' },
     );
     const ends = fc.integer({ min: 100_000, max: 999_999 });
-    fc.assert(
+    await fc.assert(
       fc.property(ranges, ends, fc.constantFrom(0, 1, 2, 5), ({ country, code, trunk, begin }, end, ton) => {
         for (const lead of [code, `+${code}`, `00${code}`, trunk]) {
           const { address } = resolveAddress({ address: `${lead}${begin}${end}`, ton }, country);

@@ -101,12 +101,12 @@ describe(SmsRouter.name, () => {
     expect([way(2, ['a', 'b']), way(3, ['a', 'b']), way(3, ['a'])]).toEqual(['a', 'b', 'a']);
   });
 
-  it('finds the same route by prefixes as by checking each route', () => {
+  it('finds the same route by prefixes as by checking each route', async () => {
     const prefix = constantFrom('4', '44', '447', '4477', '49', '1');
     const routes = array(
       record({ prefixes: subarray(['4', '44', '447', '49', '1']), order: integer({ min: 0, max: 5 }) }),
     );
-    assert(
+    await assert(
       property(routes, prefix, (all, beginning) => {
         const list = all.map(({ prefixes, order }, place) =>
           route(String(place).padStart(3, '0'), order, { prefixes }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SmsKeyword } from '#libs/contracts';
 import { matchKeyword } from './keywords.js';
@@ -48,12 +48,12 @@ describe(previewText.name, () => {
     expect(previewText(`${'a'.repeat(70)}😀ł`, {})).toMatchObject({ encoding: 'ucs2', parts: 2, costly: ['😀', 'ł'] });
   });
 
-  it('changes no text if the setting is off, and none without a warning', () => {
+  it('changes no text if the setting is off, and none without a warning', async () => {
     const unit = fc.oneof(
       fc.constantFrom('a', 'e\u0301', '’', '–', '\u00a0', '\u2126'),
       fc.string({ unit: 'grapheme', maxLength: 1 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string({ unit, maxLength: 6 }), (written) => {
         expect(previewText(written, { simplifiesPunctuation: false }).text).toBe(written);
         const { text, warning } = previewText(written, {});

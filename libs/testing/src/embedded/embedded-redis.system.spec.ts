@@ -35,7 +35,7 @@ describe(EmbeddedRedis.name, () => {
   let manager: Redis;
   let tlsPort: number;
   const clients: Redis[] = [];
-  const connect = (options: RedisOptions): Redis => {
+  const connect = (options: Omit<RedisOptions, 'replyMapping'>): Redis => {
     const client = new Redis({ ...options, lazyConnect: true });
     client.on('error', () => undefined);
     clients.push(client);

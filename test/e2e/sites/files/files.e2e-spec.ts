@@ -6,7 +6,7 @@ import { request as httpsRequest } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { buffer, json } from 'node:stream/consumers';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { escapeFileName, type Schemas } from '#libs/api-client';
 import { FILES_PATH, FILES_PROTOCOL } from '#libs/contracts';
@@ -192,7 +192,7 @@ describe('names and directories', () => {
       '0',
     ];
     const byte = fc.integer({ min: 1, max: 255 }).filter((one) => one !== 47);
-    const random = fc.sample(fc.array(byte, { minLength: 3 }), { seed: 11, numRuns: 200 });
+    const random = await fc.sample(fc.array(byte, { minLength: 3 }), { seed: 11, numRuns: 200 });
     for (const name of odd) expect((await upload(`html/${escapeFileName(name)}`, name)).status, name).toBe(204);
     for (const name of odd) expect(await readFile(join(host.home, 'html', name), 'utf8')).toBe(name);
     for (const bytes of random)

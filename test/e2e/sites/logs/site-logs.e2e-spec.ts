@@ -147,7 +147,7 @@ afterAll(async () => {
 
 describe('the logs of a site', () => {
   it('are merged from all nodes by time, and can be searched', async () => {
-    await expect.poll(readPaths).toEqual(['node-1 /one', 'node-2 /two', 'node-1 /three']);
+    await expect.poll(() => readPaths()).toEqual(['node-1 /one', 'node-2 /two', 'node-1 /three']);
     expect(await readPaths('?limit=2')).toEqual(['node-2 /two', 'node-1 /three']);
     expect(await readPaths('?search=TWO')).toEqual(['node-2 /two']);
     expect(await readPaths(`?after=${new Date(NOON_MS + 2).toISOString()}`)).toEqual(['node-1 /three']);

@@ -182,7 +182,7 @@ describe('a protected directory', () => {
     await directorate('sites update shop --forbidden-page /403.html');
     await expect.poll(() => served()?.requestSettings?.forbiddenPage).toBe('/403.html');
     await directorate(`apply -f ${file} --yes`);
-    await expect.poll(served).toEqual(before);
+    await expect.poll(() => served()).toEqual(before);
   });
 
   it('closes the site on an app server with an older agent that comes later', async () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isWithinDn, parseDn } from './distinguished-name.js';
 import { escapeDn } from './escape.js';
@@ -17,9 +17,9 @@ describe(parseDn.name, () => {
     expect(parseDn(text)).toBeNull();
   });
 
-  it('parses any escaped name as a single component', () => {
+  it('parses any escaped name as a single component', async () => {
     const name = fc.string({ unit: fc.constantFrom('a', '2', 'C', 'ü', '\\', ',', '=', '+', '#', ' ') });
-    fc.assert(
+    await fc.assert(
       fc.property(name, (text) => {
         const dn = parseDn(`cn=${escapeDn(`${text}x`)},ou=teams`);
         expect([dn?.name, dn?.components.length]).toEqual([`${text}x`, 2]);

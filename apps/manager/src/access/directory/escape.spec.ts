@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { AndFilter, EqualityFilter, FilterParser } from 'ldapts';
 import { describe, expect, it } from 'vitest';
 import { escapeDn, escapeFilter, fillTemplate } from './escape.js';
@@ -11,8 +11,8 @@ const text = fc.oneof(
 );
 
 describe('a template', () => {
-  it('keeps the structure of the filter, and treats any input as literal text', () => {
-    fc.assert(
+  it('keeps the structure of the filter, and treats any input as literal text', async () => {
+    await fc.assert(
       fc.property(text, (name) => {
         const filter = FilterParser.parseString(
           fillTemplate('(&(objectClass=person)(uid={name}))', { name }, escapeFilter),

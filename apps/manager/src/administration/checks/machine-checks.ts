@@ -3,16 +3,15 @@ import { dirname } from 'node:path';
 import { fault, type Finding, good, warning } from '#libs/errors';
 import { storageSpace } from '../../fleet/cluster/storage-space.js';
 
-const NODE = [20, 19] as const;
+const NODE_MAJOR = 26;
 const GIB = 1024 ** 3;
 const MEMORY_GIB = 1;
 const DISK_GIB = { needed: 1, wanted: 5 };
 
 export function checkNode(version = process.versions.node): Finding {
-  const [major = 0, minor = 0] = version.split('.').map(Number);
-  if (major > NODE[0] || (major === NODE[0] && minor >= NODE[1])) return good('Node.js', version);
+  if (Number.parseInt(version, 10) >= NODE_MAJOR) return good('Node.js', version);
   return fault('Node.js', {
-    found: `${version} is older than ${NODE.join('.')}`,
+    found: `${version} is older than ${NODE_MAJOR}`,
     effect: 'The manager does not start.',
     mend: 'Install the package directorate-runtime, which contains a newer version.',
   });

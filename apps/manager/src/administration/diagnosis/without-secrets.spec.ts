@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withoutSecrets } from './without-secrets.js';
 
@@ -20,9 +20,9 @@ describe(withoutSecrets.name, () => {
     expect(withoutSecrets(text, ['hunter2'])).toBe(text);
   });
 
-  it('redacts a known secret wherever it appears', () => {
+  it('redacts a known secret wherever it appears', async () => {
     const secret = fc.string({ minLength: 8, maxLength: 30, unit: 'grapheme-ascii' });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.string(), secret, fc.string(), (before, hidden, after) => {
         fc.pre(!'[removed]'.includes(hidden) && !(before + after).includes(hidden));
         const found = withoutSecrets(`${before}\n${hidden}\n${after} ${encodeURIComponent(hidden)}`, [hidden]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { readFrames, writeFrames } from './backup-frames.js';
 import type { BackupHead } from './backup-head.js';
@@ -58,7 +58,7 @@ describe(readFrames.name, () => {
   ])('detects every truncation and every changed byte, %s', async (_how, given, passphrase) => {
     const written = await write(given, passphrase, large);
     await fc.assert(
-      fc.asyncProperty(fc.nat(written.length - 1), fc.integer({ min: 1, max: 255 }), async (at, change) => {
+      fc.property(fc.nat(written.length - 1), fc.integer({ min: 1, max: 255 }), async (at, change) => {
         await expect(read(written.subarray(0, at), passphrase)).rejects.toThrow(/FILE/);
         const changed = Buffer.from(written);
         changed[at] = (changed[at] ?? 0) ^ change;

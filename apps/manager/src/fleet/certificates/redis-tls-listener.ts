@@ -36,7 +36,7 @@ export class RedisTlsListener {
 
   private async place(): Promise<{ host: string; port: number; file: string } | null> {
     const { redis } = this.runs;
-    const setting = async (name: string): Promise<string> => ((await redis.config('GET', name)) as string[])[1] ?? '';
+    const setting = async (name: string): Promise<string> => (await redis.config('GET', name))[1] ?? '';
     const port = Number(await setting('tls-port').catch(() => '0'));
     if (port === 0) return null;
     const host = 'remoteAddress' in redis.stream ? redis.stream.remoteAddress : undefined;

@@ -53,31 +53,29 @@ function directedServices(director: ViewedMachine, view: ClusterView): DirectorV
     ({ isEnabled, directorIds }) => isEnabled && (directorIds === null || directorIds.includes(director.id)),
   );
   const inMaintenance = new Set(view.machines.filter(({ isInMaintenance }) => isInMaintenance).map(({ id }) => id));
-  return (
-    withMaintenanceDrains(own, inMaintenance)
-      // Omit services that need packet marking if the director's agent is too old for that. Such an agent could not
-      // balance these services, and would reject the whole document because of them.
-      .filter(({ packets }) => packets === undefined || director.messages >= 2)
-      .map(({ id, name, key, packets, config, health, pool, realServers, awaited }) => ({
-        id,
-        name,
-        key,
-        ...(packets === undefined ? {} : { packets }),
-        config,
-        ...readableChecks(director, { health, pool }),
-        ...(awaited === undefined ? {} : { awaited }),
-        realServers: realServers.map((server) => {
-          const node = server.nodeId === null ? undefined : nodes.get(server.nodeId);
-          const { checkPath, ...asBefore } = server;
-          const isPathKnown = checkPath !== undefined && director.messages >= 2;
-          return {
-            ...asBefore,
-            ...(isPathKnown ? { checkPath } : {}),
-            agent: node === undefined ? null : agentOf(node, server.address),
-          };
-        }),
-      }))
-  );
+  return withMaintenanceDrains(own, inMaintenance)
+    // Omit services that need packet marking if the director's agent is too old for that. Such an agent could not
+    // balance these services, and would reject the whole document because of them.
+    .filter(({ packets }) => packets === undefined || director.messages >= 2)
+    .map(({ id, name, key, packets, config, health, pool, realServers, awaited }) => ({
+      id,
+      name,
+      key,
+      ...(packets === undefined ? {} : { packets }),
+      config,
+      ...readableChecks(director, { health, pool }),
+      ...(awaited === undefined ? {} : { awaited }),
+      realServers: realServers.map((server) => {
+        const node = server.nodeId === null ? undefined : nodes.get(server.nodeId);
+        const { checkPath, ...asBefore } = server;
+        const isPathKnown = checkPath !== undefined && director.messages >= 2;
+        return {
+          ...asBefore,
+          ...(isPathKnown ? { checkPath } : {}),
+          agent: node === undefined ? null : agentOf(node, server.address),
+        };
+      }),
+    }));
 }
 
 type Checked = Pick<DirectorVirtualService, 'health' | 'pool'>;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Bucket, columnsOf } from './columns.js';
 
@@ -45,9 +45,9 @@ describe(columnsOf.name, () => {
     });
   });
 
-  it('preserves the total of the samples', () => {
+  it('preserves the total of the samples', async () => {
     const one = fc.record({ second: fc.nat(59), connections: fc.nat(1000), series: fc.nat(3) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(one), fc.constantFrom(1, 5, 30), (samples, stepSeconds) => {
         const buckets = samples.map(({ second, connections, series }) =>
           bucket(second, connections, { seriesId: series }),

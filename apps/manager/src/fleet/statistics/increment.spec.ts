@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Counters, incrementOf, type Known, NO_COUNTERS } from './increment.js';
 
@@ -32,9 +32,9 @@ describe(incrementOf.name, () => {
     expect(incrementOf(one, before, unbrokenSinceMs)).toEqual(NO_COUNTERS);
   });
 
-  it('is never negative, and never more than the counter itself', () => {
+  it('is never negative, and never more than the counter itself', async () => {
     const counters = fc.tuple(fc.nat(), fc.nat(), fc.nat(), fc.nat(), fc.nat());
-    fc.assert(
+    await fc.assert(
       fc.property(
         counters,
         fc.option(counters),

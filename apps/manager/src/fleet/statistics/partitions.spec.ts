@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { GRAINS, HOURLY, MINUTE, SECOND } from './grain.js';
 import { wantedSpans } from './partitions.js';
@@ -6,8 +6,8 @@ import { wantedSpans } from './partitions.js';
 const moment = fc.date({ min: new Date('2020-01-01'), max: new Date('2100-01-01'), noInvalidDate: true });
 
 describe(wantedSpans.name, () => {
-  it('covers the time from the oldest accepted sample to the next span without gaps', () => {
-    fc.assert(
+  it('covers the time from the oldest accepted sample to the next span without gaps', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...GRAINS), moment, (grain, now) => {
         const spans = wantedSpans(grain, now);
         const reach = now.getTime() - grain.reachSeconds * 1000;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { applyListEdit, type MachineState } from '#libs/contracts';
 import { asEdits, hashList, sharedListsOf, withListReferences } from './shared-list.js';
@@ -16,9 +16,9 @@ function edit(before: readonly object[], after: readonly object[]): { sent: obje
 }
 
 describe(asEdits.name, () => {
-  it('gives edits that rebuild any list from any other, also with repeated and reordered entries', () => {
+  it('gives edits that rebuild any list from any other, also with repeated and reordered entries', async () => {
     const lists = fc.array(fc.nat(300), { maxLength: 400, size: 'max' }).map(entriesOf);
-    fc.assert(
+    await fc.assert(
       fc.property(lists, lists, (before, after) => {
         expect(edit(before, after).built).toEqual(after);
       }),
@@ -26,9 +26,9 @@ describe(asEdits.name, () => {
     );
   });
 
-  it('sends only the new entries when a long list is changed in one place', () => {
+  it('sends only the new entries when a long list is changed in one place', async () => {
     const before = entriesOf(upTo(1000));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(1000), fc.nat(3), fc.nat(3), (start, removed, added) => {
         const news = entriesOf(upTo(added).map((index) => 5000 + index));
         const after = [...before.slice(0, start), ...news, ...before.slice(start + removed)];

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AcmeError } from '#libs/acme';
 import { findRefusedLimit, listRateLimits } from './rate-limits.js';
@@ -44,7 +44,7 @@ describe(findRefusedLimit.name, () => {
 describe(findTurn.name, () => {
   const alone = { pausedUntilMs: 0, ownTurnMs: null, lastTurnMs: null };
 
-  it('never lets an order reach a CA whose bucket is empty, even if the CA sees it minutes later', () => {
+  it('never lets an order reach a CA whose bucket is empty, even if the CA sees it minutes later', async () => {
     const rank = fc.constantFrom<Rank>('urgent', 'ordinary', 'beyondShare');
     const order = fc.record({ rank, pauseMs: fc.nat(20_000), delayMs: fc.nat(300_000) });
     const property = fc.property(fc.array(order, { minLength: 800, maxLength: 1200 }), (orders) => {
@@ -63,7 +63,7 @@ describe(findTurn.name, () => {
       }
       expect([fewest >= 0, arrivals.length > 300, arrivals.length < orders.length]).toEqual([true, true, true]);
     });
-    fc.assert(property, { seed: 58, numRuns: 20 });
+    await fc.assert(property, { seed: 58, numRuns: 20 });
   });
 
   it('gives waiting orders turns at which each finds a token, and lets nobody take it earlier', () => {

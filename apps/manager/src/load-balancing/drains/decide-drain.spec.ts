@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DRAIN_SERVER_STATES, type Drain, type DrainServer } from './drain.js';
 import { decideDrain, type ObservedServer } from './decide-drain.js';
@@ -159,12 +159,12 @@ describe(decideDrain.name, () => {
     ]);
   });
 
-  it('never starts a batch while a server of another batch is out of service', () => {
+  it('never starts a batch while a server of another batch is out of service', async () => {
     const servers = fc.array(
       fc.record({ state: fc.constantFrom(...DRAIN_SERVER_STATES), batch: fc.integer({ min: 0, max: 2 }) }),
       { maxLength: 6 },
     );
-    fc.assert(
+    await fc.assert(
       fc.property(servers, fc.integer({ min: 0, max: 2 }), fc.boolean(), (parts, batch, isReleased) => {
         const all = parts.map((part, n) => server(`s${n}`, part));
         const observed = new Map(all.map(({ realServerId }) => [realServerId, sight()]));

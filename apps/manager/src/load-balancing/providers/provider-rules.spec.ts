@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { DomainError } from '#libs/errors';
 import { toNetwork } from './address-provider.entity.js';
@@ -9,7 +9,7 @@ it('treats addresses of one IPv6 network at Hetzner as that network', () => {
   expect(normalizeAddresses({ type: 'hetzner-cloud', addresses })).toEqual(['2001:db8:5::/64', '198.51.100.7']);
 });
 
-it('refuses any text by name, or stores a stable network that contains it', () => {
+it('refuses any text by name, or stores a stable network that contains it', async () => {
   const suffix = fc.oneof(
     fc.constant(''),
     fc.nat(140).map((length) => `/${length}`),
@@ -26,5 +26,5 @@ it('refuses any text by name, or stores a stable network that contains it', () =
     expect(normalizeAddresses({ type: 'program', addresses })).toEqual(addresses);
     return addresses.every((one) => overlaps(toNetwork(one), toNetwork(text.trim())));
   });
-  fc.assert(property, { seed: 7, numRuns: 2000 });
+  await fc.assert(property, { seed: 7, numRuns: 2000 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type MailPlacement, NO_PLACEMENT } from '../model/mail-placement.js';
 import { type PlacementFacts, planPlacement } from './plan-placement.js';
@@ -83,7 +83,7 @@ it('leaves the role of release 0.3 alone, but does not pass it on to a recovered
   expect(cluster.plan(['b'])).toBe('single b');
 });
 
-it('never lets another node serve beside a single one, and arrives once all nodes answer', () => {
+it('never lets another node serve beside a single one, and arrives once all nodes answer', async () => {
   const ids = fc.subarray(NODES);
   const facts = fc.record({ canHaveVoters: fc.boolean(), hasQuorum: fc.boolean(), expectsStandby: fc.boolean() });
   const property = fc.property(fc.array(fc.tuple(ids, ids, ids, facts), { maxLength: 30 }), ids, (steps, last) => {
@@ -97,5 +97,5 @@ it('never lets another node serve beside a single one, and arrives once all node
     cluster.confirm(...NODES);
     expect(cluster.plan(last)).toBe(last.length === 1 ? `single ${last.join()}` : `role [${last.join()}]`);
   });
-  fc.assert(property, { seed: 43, numRuns: 2000 });
+  await fc.assert(property, { seed: 43, numRuns: 2000 });
 });

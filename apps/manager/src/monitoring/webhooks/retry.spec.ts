@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { pauseAfter } from './retry.js';
 
@@ -25,8 +25,8 @@ describe(pauseAfter.name, () => {
     (date) => expect(pauseAfter(1, date, 0.5, now)).toBe(30_000),
   );
 
-  it('increases the delay, with up to 20 percent of jitter either way', () => {
-    fc.assert(
+  it('increases the delay, with up to 20 percent of jitter either way', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 8 }), fc.double({ min: 0, max: 1, noNaN: true }), (attempts, random) => {
         const middle = pauseAfter(attempts, undefined, 0.5, now) ?? 0;
         const pause = pauseAfter(attempts, undefined, random, now) ?? 0;

@@ -36,19 +36,17 @@ export const listTrafficOfSites = (rules: readonly OwnRule[], roles: readonly st
 
 /** Converts the admin's rules for other hosts that apply to a node with these roles. */
 export function listOwnRules(rules: readonly OwnRule[], roles: readonly string[]): TrafficRule[] {
-  return (
-    selectForRoles(rules, roles)
-      // Without its only source, a rule for sites would apply to anyone.
-      .filter(({ spec }) => spec.sources.length === 0 || spec.sources.some((source) => source !== SITES))
-      .flatMap(({ name, spec }) =>
-        mergeTraffic(spec.ports.flatMap(parseTraffic)).map((traffic) => ({
-          purpose: `Rule ${name}`,
-          kind: spec.action,
-          ...traffic,
-          sources: spec.sources.filter((source) => source !== SITES),
-          destinations: [],
-          ...(spec.interface === '' ? {} : { interface: spec.interface }),
-        })),
-      )
-  );
+  return selectForRoles(rules, roles)
+    // Without its only source, a rule for sites would apply to anyone.
+    .filter(({ spec }) => spec.sources.length === 0 || spec.sources.some((source) => source !== SITES))
+    .flatMap(({ name, spec }) =>
+      mergeTraffic(spec.ports.flatMap(parseTraffic)).map((traffic) => ({
+        purpose: `Rule ${name}`,
+        kind: spec.action,
+        ...traffic,
+        sources: spec.sources.filter((source) => source !== SITES),
+        destinations: [],
+        ...(spec.interface === '' ? {} : { interface: spec.interface }),
+      })),
+    );
 }

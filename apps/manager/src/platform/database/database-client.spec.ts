@@ -26,7 +26,7 @@ it('survives a server that accepts a connection and shuts down in the same insta
     REDIS_URL: 'unix:///none',
   });
   const uncaught: string[] = [];
-  process.setUncaughtExceptionCaptureCallback((error) => uncaught.push(error.message));
+  process.setUncaughtExceptionCaptureCallback((error) => uncaught.push((error as Error).message));
   onTestFinished(() => process.setUncaughtExceptionCaptureCallback(null));
 
   const pool = new pg.Pool({ Client: databaseClient(database) });

@@ -1,6 +1,6 @@
 import { Inject, Injectable, Logger, type OnApplicationShutdown } from '@nestjs/common';
-import { Redis, type RedisOptions } from 'ioredis';
-import { redisPlace } from './redis-place.js';
+import { Redis } from 'ioredis';
+import { type ClientOptions, redisPlace } from './redis-place.js';
 import { Complaints } from '#libs/nest-kit';
 import { MANAGER_CONFIG, type ManagerConfig } from '../config/manager-config.js';
 
@@ -18,7 +18,7 @@ export class RedisConnections implements OnApplicationShutdown {
 
   constructor(@Inject(MANAGER_CONFIG) private readonly config: ManagerConfig) {}
 
-  connect(purpose: string, options: RedisOptions = {}): Redis {
+  connect(purpose: string, options: ClientOptions = {}): Redis {
     const redis = new Redis({
       ...redisPlace(this.config.redis),
       connectionName: `manager-${purpose}`,

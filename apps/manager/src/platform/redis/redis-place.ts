@@ -1,10 +1,16 @@
+import type { ConnectionOptions } from 'node:tls';
 import type { RedisOptions } from 'ioredis';
 import type { RedisEndpoint, RedisTls } from '#libs/config';
 import { readTlsFile, systemAuthorities } from '../common/tls-files.js';
 
+/** The options of a client whose replies have the default types. */
+export type ClientOptions = Omit<RedisOptions, 'replyMapping'>;
+
 /** Translates the endpoint into the address and credential options of ioredis. */
-export function redisPlace({ username, password, path, hosts, sentinels, tls }: RedisEndpoint): RedisOptions {
+export function redisPlace({ username, password, path, hosts, sentinels, tls }: RedisEndpoint): ClientOptions {
   const access = {
+    // With protocol 3, ioredis would follow the server's maintenance notices to other hosts, and extend its timeouts.
+    protocol: 2 as const,
     ...(username === undefined ? {} : { username }),
     ...(password === undefined ? {} : { password }),
   };
@@ -26,7 +32,7 @@ export function redisPlace({ username, password, path, hosts, sentinels, tls }: 
  * Builds the TLS options. The certificate files are read by getters. ioredis copies these options for each connection,
  * so each new connection picks up renewed certificates.
  */
-function tlsOf({ rootCertificate, certificate, key, serverName }: RedisTls): NonNullable<RedisOptions['tls']> {
+function tlsOf({ rootCertificate, certificate, key, serverName }: RedisTls): ConnectionOptions {
   const authorities = rootCertificate === undefined ? systemAuthorities : createFileReader(rootCertificate, 'cacert');
   return withFiles(
     { minVersion: 'TLSv1.2', ...(serverName === undefined ? {} : { servername: serverName }) },

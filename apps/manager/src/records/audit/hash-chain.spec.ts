@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CHAIN_START, chainHash } from './hash-chain.js';
 import { canonicalJson } from '../../platform/common/canonical-json.js';
@@ -8,8 +8,8 @@ describe(canonicalJson.name, () => {
     expect(canonicalJson({ b: [1, { d: null, c: undefined }], a: 'x' })).toBe('{"a":"x","b":[1,{"d":null}]}');
   });
 
-  it('produces JSON with the same content', () => {
-    fc.assert(
+  it('produces JSON with the same content', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(JSON.parse(canonicalJson(value))).toEqual(JSON.parse(JSON.stringify(value)));
       }),

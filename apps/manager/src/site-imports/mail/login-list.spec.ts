@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { DomainError } from '#libs/errors';
 import { readLoginList } from './login-list.js';
@@ -32,12 +32,12 @@ describe(readLoginList.name, () => {
     expect(faults).not.toContain('hun');
   });
 
-  it('keeps every password that is quoted as spreadsheets do', () => {
+  it('keeps every password that is quoted as spreadsheets do', async () => {
     const passwords = fc.string({ minLength: 1, unit: fc.constantFrom(...'a ,;"\'\\|#@ü'.split('')) });
     const property = fc.property(passwords, fc.constantFrom(',', ';', '\t'), (password, delimiter) => {
       const text = `ada@shop.example${delimiter}"${password.replaceAll('"', '""')}"`;
       expect(readLoginList(text)).toEqual([{ ...ADA, password }]);
     });
-    fc.assert(property, { seed: 58, numRuns: 500 });
+    await fc.assert(property, { seed: 58, numRuns: 500 });
   });
 });

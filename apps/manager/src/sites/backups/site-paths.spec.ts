@@ -1,5 +1,5 @@
 import { posix } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { siteRestore } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
@@ -41,12 +41,12 @@ it('drops a path that another includes', () => {
   expect(convert('html/a/b', 'html/a', '/html/a', 'html/ab')).toEqual(['html/a', 'html/ab']);
 });
 
-it("never returns a path that leaves the site's directory, or that a node would refuse", () => {
+it("never returns a path that leaves the site's directory, or that a node would refuse", async () => {
   const name = fc.oneof(fc.constantFrom('', '.', '..', '~', 'srv/www', 'shop', 'html', '\0', '\n', 'é'), fc.string());
   const staysInside = (names: string[]): boolean => {
     const paths = convert(names.join('/'));
     if (typeof paths === 'string') return paths !== '';
     return siteRestore.shape.paths.safeParse(paths).success && posix.resolve('/home', ...paths) === `/home/${paths[0]}`;
   };
-  fc.assert(fc.property(fc.array(name), staysInside), { seed: 6, numRuns: 500 });
+  await fc.assert(fc.property(fc.array(name), staysInside), { seed: 6, numRuns: 500 });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { servedProxy } from '#libs/contracts';
 import { CLOUDFLARE_NETWORKS, parseNetworkList } from './proxy-networks.js';
@@ -25,11 +25,11 @@ it.each([
   expect(() => parseNetworkList(text)).toThrow(message);
 });
 
-it('reads text and JSON alike, and returns only what nodes accept', () => {
+it('reads text and JSON alike, and returns only what nodes accept', async () => {
   const entry = fc.oneof(fc.ipV4(), fc.ipV6(), fc.constantFrom(...CLOUDFLARE_NETWORKS));
   const property = fc.property(fc.array(entry, { minLength: 1 }), (entries) => {
     const networks = servedProxy.shape.networks.parse(parseNetworkList(entries.join('\n')));
     expect(parseNetworkList(JSON.stringify({ entries }))).toEqual(networks);
   });
-  fc.assert(property, { seed: 7 });
+  await fc.assert(property, { seed: 7 });
 });

@@ -1,4 +1,4 @@
-import { array, assert, asyncProperty, boolean, constantFrom, string } from 'fast-check';
+import { array, assert, property, boolean, constantFrom, string } from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { personalize } from './personalize.js';
 import { readRecipientTable, ROWS_MAX } from './recipient-table.js';
@@ -37,7 +37,7 @@ describe('the recipients of a campaign', () => {
       maxLength: 9,
     });
     await assert(
-      asyncProperty(
+      property(
         cells,
         constantFrom(',', ';', '\t'),
         constantFrom('\n', '\r\n', '\r'),

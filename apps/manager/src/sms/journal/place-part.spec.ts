@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Multipart, placePart } from './place-part.js';
 
@@ -26,11 +26,11 @@ describe(placePart.name, () => {
     expect(receive(2, parts)).toEqual(texts);
   });
 
-  it('assembles one text from parts that arrive in any order or repeatedly', () => {
+  it('assembles one text from parts that arrive in any order or repeatedly', async () => {
     const arrivals = fc
       .array(fc.nat(3), { maxLength: 12 })
       .chain((again) => fc.shuffledSubarray([0, 1, 2, 3, ...again], { minLength: 4 + again.length }));
-    fc.assert(
+    await fc.assert(
       fc.property(arrivals, (order) => {
         const parts = order.map((index) => [index, 'abcd'.charAt(index)] as const);
         expect(receive(4, parts).filter((text) => /[a-d](?!\?)/.test(text))).toEqual(['abcd']);

@@ -1,16 +1,16 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { BacklogClock, countTransactions } from './backlog-clock.js';
 
-it('counts the transactions of all domains, whichever servers wrote them', () => {
+it('counts the transactions of all domains, whichever servers wrote them', async () => {
   const property = fc.property(fc.array(fc.record({ server: fc.nat(), count: fc.nat() })), (domains) => {
     const position = domains.map(({ server, count }, domain) => `${domain}-${server}-${count}`).join();
     expect(countTransactions(position)).toBe(domains.reduce((sum, { count }) => sum + count, 0));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
-it('gives the age of the oldest transaction that is still waiting', () => {
+it('gives the age of the oldest transaction that is still waiting', async () => {
   const property = fc.property(fc.array(fc.tuple(fc.nat(5), fc.nat(5), fc.nat(9000)), { size: 'medium' }), (steps) => {
     const clock = new BacklogClock();
     const arrivedMs: number[] = [];
@@ -22,7 +22,7 @@ it('gives the age of the oldest transaction that is still waiting', () => {
       expect(clock.measureLagMs(arrivedMs.length, applied, nowMs)).toBe(nowMs - (arrivedMs[applied] ?? nowMs));
     }
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 it('overstates the lag only a little once a backlog has outgrown its memory', () => {

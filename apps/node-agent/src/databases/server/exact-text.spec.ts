@@ -1,8 +1,8 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { decodeExactly, encodeExactly } from './exact-text.js';
 
-it('keeps any bytes, also through JSON, and leaves text readable', () => {
+it('keeps any bytes, also through JSON, and leaves text readable', async () => {
   const property = fc.property(
     fc.string({ unit: fc.constantFrom('a', 'ß', '表', '😀', '\u{10080}') }),
     fc.uint8Array(),
@@ -13,5 +13,5 @@ it('keeps any bytes, also through JSON, and leaves text readable', () => {
       expect(encodeExactly(decoded).toString('hex')).toBe(bytes.toString('hex'));
     },
   );
-  fc.assert(property, { seed: 1, numRuns: 500 });
+  await fc.assert(property, { seed: 1, numRuns: 500 });
 });

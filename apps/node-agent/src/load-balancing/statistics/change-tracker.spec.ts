@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { ChangeTracker, type Tracked } from './change-tracker.js';
 import type { Numbers, SubjectReading } from './reading.js';
@@ -93,8 +93,8 @@ describe(ChangeTracker.name, () => {
     expect(Math.min(...told.values())).toBeGreaterThanOrEqual(28);
   });
 
-  it('loses no counts: the last report of a counter has its newest value', () => {
-    fc.assert(
+  it('loses no counts: the last report of a counter has its newest value', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.array(fc.nat(3), { minLength: 5, maxLength: 5 }), { minLength: 1 }), (seconds) => {
         const rig = new Rig(2);
         const counts = [0, 0, 0, 0, 0];

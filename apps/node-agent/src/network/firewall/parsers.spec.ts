@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { parseZoneRules } from './foreign/firewalld.js';
 import { parseUfwRules } from './foreign/ufw.js';
@@ -11,16 +11,16 @@ const trickyText = fc
   .array(fc.constantFrom(' uid:0', ' ino:1', ' -j DROP', ' drop', ' ', 'sshd', ')'), { maxLength: 4 })
   .map((words) => words.join(''));
 
-it("reads a listener's port and owner, whatever its program is called", () => {
+it("reads a listener's port and owner, whatever its program is called", async () => {
   const host = fc.constantFrom('*', '0.0.0.0', '[::]', '0.0.0.0%eth0', '[::]%eth0');
   const property = fc.property(host, port, trickyText, fc.boolean(), (address, number, name, isOfRoot) => {
     const line = `tcp LISTEN 0 128 ${address}:${number} *:* users:(("${name}",pid=7,fd=3))${isOfRoot ? '' : ' uid:33'} ino:9 sk:1 <->`;
     expect(parseListeners(line)).toEqual([{ protocol: 'tcp', address: '*', port: number, programs: [name], isOfRoot }]);
   });
-  fc.assert(property, SEEDED);
+  await fc.assert(property, SEEDED);
 });
 
-it('reads the rules of ufw and firewalld, whatever their comments say', () => {
+it('reads the rules of ufw and firewalld, whatever their comments say', async () => {
   const property = fc.property(fc.ipV4(), port, trickyText, (source, number, text) => {
     const rules = [{ accepts: true, protocol: 'tcp', ports: String(number), source }];
     const ufw = `-A ufw-user-input -s ${source} -p tcp -m tcp --dport ${number} -m comment --comment "${text}" -j ACCEPT`;
@@ -28,7 +28,7 @@ it('reads the rules of ufw and firewalld, whatever their comments say', () => {
     expect(parseUfwRules(ufw, 'ipv4')).toMatchObject(rules);
     expect(parseZoneRules(`public\n${rich}`, new Map())).toMatchObject(rules);
   });
-  fc.assert(property, SEEDED);
+  await fc.assert(property, SEEDED);
 });
 
 it('finds the ports that only ssh.socket knows', async () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { WebRoot } from './web-root.js';
 
@@ -23,10 +23,10 @@ describe(WebRoot.name, () => {
     ['nothing that is known', ['a.txt', 'b/c.txt'], []],
   ])('finds the pages in %s', (_what, paths, expected) => expect(found(...paths)).toEqual(expected)); // prettier-ignore
 
-  it('always returns an existing directory, whatever the archive contains', () => {
+  it('always returns an existing directory, whatever the archive contains', async () => {
     const name = fc.constantFrom('html', 'www', 'index.php', 'public_html', 'a', '.', 'ü b');
     const path = fc.array(name, { minLength: 1, maxLength: 8 }).map((names) => names.join('/'));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(path, { maxLength: 20 }), (paths) => {
         for (const folder of found(...paths)) {
           const clean = paths.map((one) => one.split('/').filter((part) => part !== '.').join('/')); // prettier-ignore

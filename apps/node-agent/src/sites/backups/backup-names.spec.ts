@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { BACKUP_NAME, BACKUPS_LISTED } from '#libs/contracts';
 import { FIRST_BACKUP, formatTimeName, nameSnapshots, selectListed } from './backup-names.js';
@@ -31,7 +31,7 @@ describe(nameSnapshots.name, () => {
     expect(listNames(...snapshots)).toEqual([DAY, `${DAY}T13:00:00Z`]);
   });
 
-  it('gives every snapshot a valid name of its own', () => {
+  it('gives every snapshot a valid name of its own', async () => {
     const occasion = fc.constantFrom(undefined, FIRST_BACKUP, `${DAY}T14:00:01Z`);
     const snapshot = fc.tuple(fc.nat(3), occasion).map(([second, why]) => savedAt(`14:00:0${second}`, why));
     const property = fc.property(fc.array(snapshot), (snapshots) => {
@@ -39,7 +39,7 @@ describe(nameSnapshots.name, () => {
       expect([...named.values()]).toEqual(snapshots);
       for (const name of named.keys()) expect(name).toMatch(BACKUP_NAME);
     });
-    fc.assert(property, { seed: 20 });
+    await fc.assert(property, { seed: 20 });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { PURGES_PER_ANSWER } from '#libs/contracts';
 import { PurgeLedger } from './purge-ledger.js';
@@ -11,8 +11,8 @@ const step = fc.oneof(
 );
 
 describe(PurgeLedger.name, () => {
-  it('brings every purge to every node, whatever the clocks say and whoever asks whom', () => {
-    fc.assert(
+  it('brings every purge to every node, whatever the clocks say and whoever asks whom', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const nodes = Array.from({ length: NODES }, () => ({
           ledger: new PurgeLedger(),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type CopyRecord, parseRecord, CopyRecordWriter } from './copy-record.js';
 
@@ -54,7 +54,7 @@ describe(CopyRecordWriter.name, () => {
   it('lets the kernel write alone as soon as the arbiter drops the partner, never before', async () => {
     const event = fc.constantFrom('cut', 'mend', 'nothing');
     const turn = fc.tuple(event, event, fc.constantFrom('answers', 'is away', 'loses its answer'));
-    const property = fc.asyncProperty(fc.array(turn, { minLength: 20, maxLength: 40 }), async (turns) => {
+    const property = fc.property(fc.array(turn, { minLength: 20, maxLength: 40 }), async (turns) => {
       const world = new World();
       for (const [before, during, arbiter] of turns) {
         world.happen(before);

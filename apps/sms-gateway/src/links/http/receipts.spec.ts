@@ -19,8 +19,8 @@ describe(receiptsIn.name, () => {
     ]);
   });
 
-  it('returns only IDs that the journal accepts, for any input', () => {
-    assert(
+  it('returns only IDs that the journal accepts, for any input', async () => {
+    await assert(
       property(jsonValue(), string({ unit: 'binary', size: 'medium' }), (other, id) => {
         const receipts = receiptsIn(rules, { results: [other, { id, status: { code: 1 } }] }, other);
         expect(receipts?.[0]?.forms[0]).toMatch(/^[^\p{Cc}\p{Cf}\p{Cs}]{0,70}$/u);

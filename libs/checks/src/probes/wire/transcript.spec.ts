@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isFound, mismatch } from './matching.js';
 import { excerpt, printable, Transcript } from './transcript.js';
 
 describe(Transcript.name, () => {
-  it('keeps at most 4 KiB of printable text, whatever the input', () => {
-    fc.assert(
+  it('keeps at most 4 KiB of printable text, whatever the input', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.string({ unit: 'binary', maxLength: 20 }), fc.nat(200)), { maxLength: 8 }),
         (said) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { ObjectPair } from '../../model/revision.js';
 import { reverted } from './revert-object.js';
@@ -12,10 +12,10 @@ const pair = (before: ObjectPair['before'], after: ObjectPair['after']): ObjectP
 });
 
 describe(reverted.name, () => {
-  it('restores the exact previous state when no later change exists', () => {
+  it('restores the exact previous state when no later change exists', async () => {
     const body = fc.dictionary(fc.constantFrom('a', 'b', 'c'), fc.jsonValue(), { minKeys: 1 });
-    const whole = body.map((some) => ({ a: null, b: null, c: null, ...some }));
-    fc.assert(
+    const whole = body.map((some: object) => ({ a: null, b: null, c: null, ...some }));
+    await fc.assert(
       fc.property(whole, whole, (before, after) => {
         expect(reverted(pair(before, after), after)?.body).toEqual(before);
       }),

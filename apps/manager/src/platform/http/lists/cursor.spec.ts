@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeCursor, encodeCursor } from './cursor.js';
 
 describe(decodeCursor.name, () => {
   const ofNodes = { list: 'node', sort: 'name', direction: 'next', id: '1', value: 'a' } as const;
 
-  it('decodes an encoded cursor to the same value', () => {
+  it('decodes an encoded cursor to the same value', async () => {
     const parts = fc.record({
       list: fc.string(),
       sort: fc.stringMatching(/^[a-zA-Z]{1,10}(:(asc|desc))?$/),
@@ -13,7 +13,7 @@ describe(decodeCursor.name, () => {
       id: fc.stringMatching(/^[0-9A-Z]{26}$/),
       value: fc.string().filter((text) => !text.includes('\0')),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(parts, (cursor) => {
         expect(decodeCursor(encodeCursor(cursor), cursor.list, cursor.sort)).toEqual(cursor);
       }),
@@ -34,12 +34,12 @@ describe(decodeCursor.name, () => {
     );
   });
 
-  it('refuses any other input with a validation error, and never crashes', () => {
+  it('refuses any other input with a validation error, and never crashes', async () => {
     const anything = fc.oneof(
       fc.string(),
       fc.json().map((text) => Buffer.from(text).toString('base64url')),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(anything, (text) => {
         expect(() => decodeCursor(text, 'node')).toThrow(
           expect.objectContaining({

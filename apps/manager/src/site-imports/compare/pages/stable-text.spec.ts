@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { isSafeToFetch } from '../crawl/safe-links.js';
 import { readContent } from './read-content.js';
@@ -20,8 +20,8 @@ describe(compareSamples.name, () => {
     read(lines.map((words) => `<p>${words.map((one) => one ?? `T${(serial += 1)}`).join(' ')}</p>`).join('')).text;
   const fetchTwice = (lines: readonly (string | null)[][]): Sample[] => [render(lines), render(lines)];
 
-  it('finds no change between two servers with the same template, even if one has frozen its page', () => {
-    fc.assert(
+  it('finds no change between two servers with the same template, even if one has frozen its page', async () => {
+    await fc.assert(
       fc.property(template, (lines) => {
         const frozen = render(lines);
         expect(compareSamples(fetchTwice(lines), fetchTwice(lines)).change).toBeNull();
@@ -31,8 +31,8 @@ describe(compareSamples.name, () => {
     );
   });
 
-  it('finds any added word, in either direction', () => {
-    fc.assert(
+  it('finds any added word, in either direction', async () => {
+    await fc.assert(
       fc.property(template, fc.nat(), word, (lines, place, added) => {
         const changed = lines.map((words, index) => (index === place % lines.length ? [...words, added] : words));
         expect(compareSamples(fetchTwice(lines), fetchTwice(changed)).change?.cluster.join()).toContain(added);
@@ -44,7 +44,7 @@ describe(compareSamples.name, () => {
 });
 
 describe(readContent.name, () => {
-  it('reads any markup, and refers only to HTTP and HTTPS', () => {
+  it('reads any markup, and refers only to HTTP and HTTPS', async () => {
     const piece = fc.oneof(
       fc.constantFrom(
         '<a href="',
@@ -66,7 +66,7 @@ describe(readContent.name, () => {
       ),
       fc.string({ unit: 'grapheme', maxLength: 4 }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(piece, { maxLength: 30 }),
         fc.constantFrom('text/html', 'text/xml', 'text/css'),

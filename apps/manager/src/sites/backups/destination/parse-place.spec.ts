@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { backupLocation, formatBackupLocation } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
@@ -39,7 +39,7 @@ describe(parsePlace.name, () => {
     expect(() => parsePlace(text)).toThrow(reason);
   });
 
-  it('accepts only what nodes accept, and reads its own spelling as the same place', () => {
+  it('accepts only what nodes accept, and reads its own spelling as the same place', async () => {
     const start = fc.constantFrom('/', 'sftp://u@h', 'sftp://u@h/', 'u@h:/', 's3:', 's3:h/', 'http://h');
     const unit = fc.constantFrom(
       'a',
@@ -71,6 +71,6 @@ describe(parsePlace.name, () => {
       }
       expect(normalize(place)).toBe(place);
     });
-    fc.assert(property, { seed: 1, numRuns: 5000 });
+    await fc.assert(property, { seed: 1, numRuns: 5000 });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type ReadFile, readFile } from './read-file.js';
 
@@ -86,7 +86,7 @@ describe('a block list file', () => {
       quotesAll: fc.boolean(),
     });
     await fc.assert(
-      fc.asyncProperty(layout, async ({ rows, delimiter, columns, title, quotesAll }) => {
+      fc.property(layout, async ({ rows, delimiter, columns, title, quotesAll }) => {
         const quote = (cell = ''): string =>
           quotesAll || cell.includes(delimiter) || /["\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
         const line = (cells: string[]): string => columns.map((column) => quote(cells[column])).join(delimiter);

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { setImmediate } from 'node:timers/promises';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { DumpRewriter, rewriteDump } from './dump-rewriter.js';
 
@@ -110,7 +110,7 @@ describe(rewriteDump.name, () => {
       ['TRIGGER', "/*!50017 DEFINER='my-user'@'%'*/ /*!50003 trigger shop.NAME BEFORE INSERT"],
       ['FUNCTION', 'CREATE DEFINER="my-user"@"%" AGGREGATE FUNCTION NAME() RETURNS int'],
     );
-    const property = fc.asyncProperty(name, form, async (text, [kind, template]) => {
+    const property = fc.property(name, form, async (text, [kind, template]) => {
       const rewriter = new DumpRewriter(TARGET);
       const dump = template.replace('NAME', () => `\`${text.replaceAll('`', '``')}\``);
       await buffer(rewriteDump(Readable.from([Buffer.from(dump)]), rewriter));
@@ -137,7 +137,7 @@ describe(rewriteDump.name, () => {
     const marks = ["'", '"', '`', '\\', '/*', '/*!1 ', '*/', '-- ', '-', '#', '\n', ';', '$$', PADDING];
     const words = ['\nDELIMITER $$\n', 'INSERT INTO a.t VALUES (', ' a.b ', ' DEFINER=a@b VIEW v ', 'FLUSH '];
     const pieces = fc.array(fc.constantFrom(...marks, ...words), { maxLength: 40, size: 'max' });
-    const property = fc.asyncProperty(pieces, fc.integer({ min: 200, max: 9100 }), async (texts, chunkBytes) => {
+    const property = fc.property(pieces, fc.integer({ min: 200, max: 9100 }), async (texts, chunkBytes) => {
       const dump = `USE a;${texts.join('')}${PADDING}`;
       const rewritten = await rewrite(dump, chunkBytes);
       expect(rewritten).toBe(await rewrite(dump, dump.length));
@@ -149,14 +149,10 @@ describe(rewriteDump.name, () => {
   it('never changes a string, wherever the chunks end, and still finds what follows it', async () => {
     const traps = ['DEFINER=`a`@`b`', ' utf8mb4_0900_ai_ci ', '\nUSE other;\n', '\nDROP DATABASE a;\n', '\u00ff\u0000'];
     const piece = fc.constantFrom(...traps, "\\'", "''", '\\\\', '\\\n', '"', '`', '/*', '*/', '-- ', '#');
-    const property = fc.asyncProperty(
-      fc.array(piece),
-      fc.integer({ min: 30, max: 300 }),
-      async (pieces, chunkBytes) => {
-        const insert = `INSERT INTO t VALUES ('${PADDING}${pieces.join('')}');\n`;
-        expect(await rewrite(`${insert}CREATE DEFINER=a@b VIEW v`, chunkBytes)).toBe(`${insert}CREATE  VIEW v`);
-      },
-    );
+    const property = fc.property(fc.array(piece), fc.integer({ min: 30, max: 300 }), async (pieces, chunkBytes) => {
+      const insert = `INSERT INTO t VALUES ('${PADDING}${pieces.join('')}');\n`;
+      expect(await rewrite(`${insert}CREATE DEFINER=a@b VIEW v`, chunkBytes)).toBe(`${insert}CREATE  VIEW v`);
+    });
     await fc.assert(property, { seed: 36, numRuns: 200 });
   });
 });

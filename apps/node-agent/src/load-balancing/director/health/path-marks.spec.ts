@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { StateDirectory } from '../../../shared/state-directory.js';
 import { isPathProbe, PathMarks } from './path-marks.js';
@@ -10,7 +10,7 @@ describe(PathMarks.name, () => {
   it('keeps the mark of each server stable and unique, also across a restart', async () => {
     const names = fc.array(fc.integer({ min: 0, max: 20 }).map((n) => `service/${n}`));
     await fc.assert(
-      fc.asyncProperty(fc.array(names, { minLength: 1, maxLength: 5 }), async (rounds) => {
+      fc.property(fc.array(names, { minLength: 1, maxLength: 5 }), async (rounds) => {
         const path = await mkdtemp(join(tmpdir(), 'directorate-marks-'));
         try {
           let before = new Map<string, number | undefined>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { syncDaemon, type SyncDaemon } from '#libs/contracts';
 import {
@@ -65,8 +65,8 @@ const someSeen: fc.Arbitrary<SettingsSeen> = fc.record({
 }); // prettier-ignore
 
 describe(planSettings.name, () => {
-  it('applies the desired settings, then plans no steps, then restores the original values', () => {
-    fc.assert(
+  it('applies the desired settings, then plans no steps, then restores the original values', async () => {
+    await fc.assert(
       fc.property(someSeen, fc.array(someDesired, { minLength: 1, maxLength: 4 }), (original, desired) => {
         let [seen, managed] = [original, NO_SETTINGS];
         for (const one of desired) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { accountSurvey } from '#libs/contracts';
 import { readConfiguration } from './applications.js';
@@ -89,7 +89,7 @@ describe(readConfiguration.name, () => {
     expect(references.map(({ path }) => path)).toEqual(['../app/boot.php', '/home/acme/moodledata']);
   });
 
-  it('reads back any password that PHP would, wherever it stands', () => {
+  it('reads back any password that PHP would, wherever it stands', async () => {
     const isRead = fc.property(
       fc.string({ unit: 'grapheme', minLength: 1 }),
       fc.stringMatching(/^[\w '"/#]*$/),
@@ -99,10 +99,10 @@ describe(readConfiguration.name, () => {
         expect(read('wp-config.php', text).applications).toMatchObject([{ ...LOGIN, password }]);
       },
     );
-    fc.assert(isRead, { seed: 20_270_102, numRuns: 300 });
+    await fc.assert(isRead, { seed: 20_270_102, numRuns: 300 });
   });
 
-  it('reads only valid applications from damaged files', () => {
+  it('reads only valid applications from damaged files', async () => {
     const piece = fc.oneof(
       fc.string({ unit: 'binary-ascii' }),
       fc.constantFrom("'", '"', '/*', '\\', "$db='a';", "$user='b';", '$host=', '\nDB_HOST=', '\nDB_NAME=a\nDB_USER=b'),
@@ -112,6 +112,6 @@ describe(readConfiguration.name, () => {
         accountSurvey.shape.applications.safeParse(read(path, pieces.join('')).applications).error,
       ).toBeUndefined();
     });
-    fc.assert(isValid, { seed: 20_270_102, numRuns: 300 });
+    await fc.assert(isValid, { seed: 20_270_102, numRuns: 300 });
   });
 });

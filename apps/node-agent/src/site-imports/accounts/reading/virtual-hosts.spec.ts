@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { domainName } from '#libs/contracts';
 import { readOwner, selectLinkableHomes } from './account-settings.js';
@@ -37,7 +37,7 @@ describe(readCpanelHosts.name, () => {
   });
 });
 
-it('reads only valid domains from damaged settings', () => {
+it('reads only valid domains from damaged settings', async () => {
   const piece = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.domain(),
@@ -49,7 +49,7 @@ it('reads only valid domains from damaged settings', () => {
     for (const domain of [...domainsOf({ 'userdata/main': text }), ...named].flat())
       expect(domainName.safeParse(domain).error).toBeUndefined();
   });
-  fc.assert(isValid, { seed: 20_270_102, numRuns: 300 });
+  await fc.assert(isValid, { seed: 20_270_102, numRuns: 300 });
 });
 
 it("lets no former home take the place of a sandbox's own directories", () => {

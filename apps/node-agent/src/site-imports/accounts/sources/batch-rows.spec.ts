@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readBatchRows } from './batch-rows.js';
 
@@ -9,7 +9,7 @@ const escape = (value: string): string => value.replaceAll(/[^]/g, (character) =
 it('reads any bytes back, wherever the chunks end', async () => {
   const value = fc.string({ unit: fc.constantFrom('\0', '\t', '\n', '\r', '\\', '0', 't', 'n', '\xFF') });
   const table = fc.array(fc.array(value, { minLength: 1 }));
-  const property = fc.asyncProperty(table, fc.integer({ min: 1, max: 50 }), async (rows, size) => {
+  const property = fc.property(table, fc.integer({ min: 1, max: 50 }), async (rows, size) => {
     const text = Buffer.from(rows.map((row) => `${row.map(escape).join('\t')}\n`).join(''), 'latin1');
     const chunks = Array.from({ length: Math.ceil(text.length / size) }, (_, at) =>
       text.subarray(at * size, (at + 1) * size),

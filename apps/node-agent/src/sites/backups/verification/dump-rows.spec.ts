@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readSavedRows } from './dump-rows.js';
 
@@ -11,7 +11,7 @@ function read(lines: readonly string[], chunkBytes: number) {
 
 it('finds the checksums of a dump, and counts the rows of an older one, whatever their length and chunks', async () => {
   const value = fc.tuple(fc.string({ unit: 'binary-ascii' }), fc.nat(200)).map(([text, count]) => text.repeat(count));
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.array(value, { minLength: 1 }),
     fc.integer({ min: 7, max: 3000 }),
     fc.constantFrom('\n', ' '),

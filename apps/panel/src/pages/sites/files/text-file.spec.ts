@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeText, encodeText, LEGACY_ENCODINGS, UnencodableCharacter } from './text-file.js';
 
@@ -10,12 +10,12 @@ function edit(bytes: Uint8Array, change: (text: string) => string, encoding?: st
 }
 
 describe('editing a text file', () => {
-  it('keeps every byte of a file that is saved unchanged', () => {
+  it('keeps every byte of a file that is saved unchanged', async () => {
     const byte = fc.oneof(fc.constantFrom(10, 13, 97, 0xff, 0xfe), fc.integer({ min: 1, max: 255 }));
     const property = fc.property(fc.array(byte), fc.constantFrom(...LEGACY_ENCODINGS), (numbers, encoding) => {
       expect(edit(Uint8Array.from(numbers), (text) => text, encoding)).toEqual(Uint8Array.from(numbers));
     });
-    fc.assert(property, { seed: 7, numRuns: 1000 });
+    await fc.assert(property, { seed: 7, numRuns: 1000 });
   });
 
   it.each([
