@@ -7,8 +7,6 @@ const WILDCARD = /[*?[{]/;
 /** Limits the wildcards in a pattern: more would make matching slow, and real configurations do not need them. */
 const STARS_MAX = 8;
 
-const literal = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
-
 /**
  * Converts a glob(7) pattern such as `*.conf` or `[0-9]?-{web,mail}.conf` to a regular expression for a whole path.
  * Returns null if the text is not a usable pattern.
@@ -19,13 +17,13 @@ export function globOf(pattern: string): RegExp | null {
   let depth = 0;
   const parts = pattern.matchAll(/\\(.)|(\*+)|\[([!^]?)(\]?[^\]/]*)\]|(.)/gs);
   const source = [...parts].map(([whole, quoted, star, not, set, char = '']) => {
-    if (quoted !== undefined) return literal(quoted);
+    if (quoted !== undefined) return RegExp.escape(quoted);
     if (star !== undefined) return '[^/]*';
     if (set !== undefined)
-      return set === '' ? literal(whole) : `[${not === '' ? '' : '^/'}${set.replaceAll(/[\\\][^]/g, '\\$&')}]`;
+      return set === '' ? RegExp.escape(whole) : `[${not === '' ? '' : '^/'}${set.replaceAll(/[\\\][^]/g, '\\$&')}]`;
     if (char === '?') return '[^/]';
     if (char === '{') depth += 1;
-    if (depth === 0 || !/[{},]/.test(char)) return literal(char);
+    if (depth === 0 || !/[{},]/.test(char)) return RegExp.escape(char);
     if (char === '}') depth -= 1;
     return char === '{' ? '(?:' : char === ',' ? '|' : ')';
   });

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { readClaims } from '../databases/model/claims.js';
 import { ServiceConditions } from '../databases/status/service-conditions.js';
-import { groupBy } from '../platform/common/group-by.js';
 import { Clock } from '../platform/config/clock.js';
 import { readEntities } from '../platform/database/prepared.js';
 import { rowsOf } from '../platform/database/rows-of.js';
@@ -34,13 +33,13 @@ export class AccountStatuses {
     const totalsOf = countHoldings(await readHoldings(reader, ids));
     const rows = await readEntities(reader, SiteEntity, 'WHERE account_id = ANY ($1) ORDER BY id', [ids]);
     const accountIds = new Map(rows.map(({ id, accountId }) => [id, accountId ?? '']));
-    const sites = groupBy(await this.siteViews.views(rows, true), ({ id }) => accountIds.get(id) ?? '');
+    const sites = Map.groupBy(await this.siteViews.views(rows, true), ({ id }) => accountIds.get(id) ?? '');
     const databaseBytes = await this.readDatabaseBytes([...accountIds.keys()]);
     const month = await readCurrentMonth(reader, this.clock.now(), [...accountIds.keys()]);
     const traffic = new Map(month.map(({ id, sentBytes, receivedBytes }) => [id, sentBytes + receivedBytes]));
     const sql = 'SELECT name, account_id AS "accountId" FROM app_user WHERE account_id = ANY ($1) ORDER BY id';
     const users = await rowsOf<{ name: string; accountId: string }>(reader, sql, [ids]);
-    const logins = groupBy(users, ({ accountId }) => accountId);
+    const logins = Map.groupBy(users, ({ accountId }) => accountId);
     return accounts.map(({ id, spec }) => {
       const own = sites.get(id) ?? [];
       // The plan comes from the given row and not from the database, so that a dry run shows the new plan.

@@ -4,7 +4,6 @@ import type { EntityManager } from 'typeorm';
 import { DNS_PORT, type DnsSection, type DocumentSections, type ServedZone } from '#libs/contracts';
 import type { SectionContext } from '../fleet/machine-documents/cluster-view.js';
 import type { PlannedStep, SectionSteps } from '../fleet/machine-documents/section-steps.js';
-import { groupBy } from '../platform/common/group-by.js';
 import type { DocumentSite } from '../sites/documents/hosting-sections.js';
 import { SiteSnapshots } from '../sites/documents/site-snapshots.js';
 import { type DnsServiceSpec, readDnsService } from './dns-service.entity.js';
@@ -34,7 +33,7 @@ export class DnsSections {
             tx,
             changed.map(({ id }) => id),
           );
-    const bySiteId = groupBy(rows, ({ siteId }) => siteId);
+    const bySiteId = Map.groupBy(rows, ({ siteId }) => siteId);
     for (const site of changed) {
       const own = bySiteId.get(site.id) ?? [];
       const served = own.filter((zone) => findObstacle(zone, own) === null);

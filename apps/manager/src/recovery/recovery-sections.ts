@@ -1,6 +1,5 @@
 import type { EntityManager } from 'typeorm';
 import type { DocumentSections, RecoveryOrder } from '#libs/contracts';
-import { groupBy } from '../platform/common/group-by.js';
 import { readRecoveries, type Recovery } from './model/recovery.js';
 
 function toOrders({
@@ -32,7 +31,7 @@ function toOrders({
 /** Reads the section `recoveries` of all nodes. */
 export async function readRecoverySections(tx: EntityManager): Promise<Map<string, DocumentSections>> {
   const sections = new Map<string, DocumentSections>();
-  for (const [nodeId, own] of groupBy(await readRecoveries(tx), (one) => one.nodeId)) {
+  for (const [nodeId, own] of Map.groupBy(await readRecoveries(tx), (one) => one.nodeId)) {
     const recoveries = own.flatMap(toOrders);
     if (recoveries.length > 0) sections.set(nodeId, { recoveries });
   }

@@ -7,7 +7,6 @@ import { judgeMailService } from '../mail/status/mail-conditions.js';
 import { PackageInstallations } from '../nodes/core/package-installations.service.js';
 import { SYSTEM_ACTOR } from '../platform/actor/system-actor.js';
 import { BackgroundLoop } from '../platform/common/background-loop.js';
-import { groupBy } from '../platform/common/group-by.js';
 import { Clock } from '../platform/config/clock.js';
 import { lockUntilCommit } from '../platform/database/advisory-locks.js';
 import { Transactor } from '../platform/database/transactor.js';
@@ -59,7 +58,7 @@ export class RecoveryWatch extends BackgroundLoop {
   protected async work(): Promise<void> {
     const { transactor, alarms } = this;
     const all = await readRecoveries(transactor.reader);
-    for (const [operationId, own] of groupBy(all, (one) => one.operationId)) {
+    for (const [operationId, own] of Map.groupBy(all, (one) => one.operationId)) {
       const running = own.filter(({ phase }) => phase === 'running');
       for (const recovery of running) await this.advance(recovery, all);
       if (running.length === 0) await this.conclude(operationId, own);

@@ -66,8 +66,7 @@ export class CommandExecutor {
   async execute(job: Job): Promise<void> {
     const running = this.inFlight.get(job.id);
     if (running !== undefined) return running.jobEnded;
-    let releaseJob = (): void => undefined;
-    const released = new Promise<void>((resolve) => (releaseJob = resolve));
+    const { promise: released, resolve: releaseJob } = Promise.withResolvers<void>();
     const done = this.handleDelivery(job, releaseJob).finally(() => this.inFlight.delete(job.id));
     const jobEnded = Promise.race([done, released]);
     this.inFlight.set(job.id, { done, jobEnded });

@@ -78,9 +78,7 @@ export class RedisSession implements ReportSink {
     private readonly access: RedisAccess,
   ) {
     this.reports = new ReportStream(client, access.machineId);
-    let end: (reason: string) => void = () => undefined;
-    this.ended = new Promise((resolve) => (end = resolve));
-    this.end = end;
+    ({ promise: this.ended, resolve: this.end } = Promise.withResolvers<string>());
   }
 
   /**

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { DEFAULT_USER_CONNECTIONS, type HostedDatabase, type HostedDatabaseUser } from '#libs/contracts';
-import { groupBy } from '../../platform/common/group-by.js';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import type { DocumentSite } from '../../sites/documents/hosting-sections.js';
 import { SiteSnapshots } from '../../sites/documents/site-snapshots.js';
@@ -51,10 +50,10 @@ export class SiteAccounts {
 
   private async load(tx: EntityManager, sites: readonly DocumentSite[]): Promise<void> {
     const ids = sites.map(({ id }) => id);
-    const databases = groupBy(await readClaims(tx, 'database', ids), ({ siteId }) => siteId);
-    const users = groupBy(await readClaims(tx, 'database-user', ids), ({ siteId }) => siteId);
+    const databases = Map.groupBy(await readClaims(tx, 'database', ids), ({ siteId }) => siteId);
+    const users = Map.groupBy(await readClaims(tx, 'database-user', ids), ({ siteId }) => siteId);
     for (const site of sites) {
-      const byService = groupBy(databases.get(site.id) ?? [], ({ serviceId }) => serviceId ?? '');
+      const byService = Map.groupBy(databases.get(site.id) ?? [], ({ serviceId }) => serviceId ?? '');
       const accounts = [...byService].map(([serviceId, own]) =>
         listAccounts(site, serviceId, own, users.get(site.id) ?? []),
       );

@@ -3,7 +3,6 @@ import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js
 import { keepAlarms } from '../../records/alarms/keep-alarms.js';
 import { describeMissingBackup } from '../../storage/watch/storage-alarms.js';
 import { ReportWatch } from '../../fleet/observations/watch/report-watch.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import { namesIn } from '../../platform/common/names-in.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -48,7 +47,7 @@ export class DatabaseWatch extends ReportWatch {
     const standbys = this.standbyAlarms.judge(services, this.clock.now().getTime());
     await this.keepRaised('database-standby', standbys.alarms, standbys.unsettledIds);
     const unmeasuredIds = databases.filter(({ sizeBytes }) => sizeBytes === null).map(({ siteId }) => siteId);
-    const bySite = [...groupBy(databases, ({ siteId }) => siteId).values()];
+    const bySite = [...Map.groupBy(databases, ({ siteId }) => siteId).values()];
     await this.keepRaised('database-quota', bySite.flatMap(toQuotaAlarm), unmeasuredIds);
     await this.checkBackups(services);
     if (services.length === 0) this.sleepUntilChanged(['database_service']);

@@ -1,7 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { ClientAvailabilityView } from '../../fleet/availability/availability.dto.js';
 import type { WithAvailability } from '../../fleet/availability/availability.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { type DatabaseSpec, quotaBytesOf } from '../model/claims.js';
 import type { ServiceCondition } from './service-conditions.js';
@@ -29,7 +28,7 @@ export async function judgeSiteDatabases(
   const databases = await preparedRows<SiteDatabase>(reader, DATABASES, [siteIds]);
   if (databases.length === 0) return new Map();
   const services = await readServices();
-  const bySite = [...groupBy(databases, ({ siteId }) => siteId)];
+  const bySite = [...Map.groupBy(databases, ({ siteId }) => siteId)];
   return new Map(bySite.map(([siteId, own]) => [siteId, judge(own, services.get(own[0]?.spec.service ?? ''))]));
 }
 

@@ -3,7 +3,6 @@ import { hasApplied, type DirectorVirtualService, type MachineReport } from '#li
 import { virtualAddressesOf } from '#libs/domain';
 import { TimeSlice } from '../../platform/common/time-slice.js';
 import { Clock } from '../../platform/config/clock.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import {
   type ActiveDirectorInput,
   activeDirectorOfService,
@@ -215,7 +214,7 @@ export class CurrentObservations extends ObservationsService {
 function byAddress(all: ActiveDirectorInput<RecordedDirector>): Map<string, ActiveDirectorInput<RecordedDirector>> {
   const virtualIps = new Map(all.virtualIps.map((ip) => [ip.address, ip]));
   const placed = all.virtualServices.flatMap((service) => virtualAddressesOf(service).map((at) => ({ at, service })));
-  const services = groupBy(placed, ({ at }) => at);
+  const services = Map.groupBy(placed, ({ at }) => at);
   return new Map(
     [...services].map(([address, here]) => {
       const virtualServices = here.map(({ service }) => service);

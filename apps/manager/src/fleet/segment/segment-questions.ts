@@ -5,7 +5,6 @@ import type { EntityManager } from 'typeorm';
 import type { Actor } from '../../platform/actor/actor.js';
 import { MachineQuestions } from '../commands/machine-questions.js';
 import { Clock } from '../../platform/config/clock.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import { isFresh, staleReason } from '../observations/freshness.js';
 import { ObservationStore } from '../observations/observation-store.js';
 import type { Claim, Heard } from './claims.js';
@@ -33,7 +32,7 @@ export class SegmentQuestions {
 
   /** Returns the result for each address. Throws `address-in-use` if another host uses one of them. */
   async checkAddresses(actor: Actor, claims: readonly Claim[]): Promise<Map<string, Heard>> {
-    const byMachine = [...groupBy(claims, ({ machineId }) => machineId).values()];
+    const byMachine = [...Map.groupBy(claims, ({ machineId }) => machineId).values()];
     const answers = await Promise.all(byMachine.map((some) => this.checkOnNode(actor, some)));
     const strangers = answers
       .flatMap(({ holders }) => holders)

@@ -4,7 +4,6 @@ import { DomainError } from '#libs/errors';
 import { capacityWithout, type CarryingServer } from '#libs/pool';
 import type { EntityManager } from 'typeorm';
 import { Clock } from '../../platform/config/clock.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import { isFresh } from '../../fleet/observations/freshness.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
 import { ObservationsService } from '../../fleet/observations/observations.js';
@@ -32,7 +31,7 @@ export class CapacityGuard {
   async overloads(tx: EntityManager, leavingIds: readonly string[]): Promise<Overload[]> {
     const leaving = await this.servers.findByIds(tx, leavingIds);
     const serviceIds = [...new Set(leaving.map(({ virtualServiceId }) => virtualServiceId))];
-    const all = groupBy(await this.servers.ofServices(tx, serviceIds), ({ virtualServiceId }) => virtualServiceId);
+    const all = Map.groupBy(await this.servers.ofServices(tx, serviceIds), ({ virtualServiceId }) => virtualServiceId);
     const isLeaving = new Set(leavingIds);
     const statuses = await this.observations.virtualServices(serviceIds);
     return serviceIds.flatMap((id, index): Overload[] => {

@@ -4,7 +4,6 @@ import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import type { Drain, DrainServer, DrainServerState, DrainState } from './drain.js';
 
 const DRAIN = `id, revision, created_at AS "createdAt", updated_at AS "updatedAt", operation_id AS "operationId", title, actor,
@@ -95,7 +94,7 @@ export class DrainRepository {
        ORDER BY batch, name, real_server_id`,
       [ids],
     );
-    const owned = groupBy(rows, ({ drainId }) => drainId);
+    const owned = Map.groupBy(rows, ({ drainId }) => drainId);
     return new Map([...owned].map(([id, own]) => [id, own.map(({ drainId: _, ...server }) => server)]));
   }
 

@@ -6,7 +6,6 @@ import { serverStatusIn, type VirtualServiceStatus } from '../../fleet/observati
 import { toTrafficView } from '../../fleet/statistics/traffic.view.js';
 import { type Traffic, TrafficNow } from '../../fleet/statistics/traffic-now.js';
 import { PolicyRepository } from '../model/policy.repository.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import { hideSecrets, inPool } from '../../platform/secrets/seal-mark.js';
 import type { RealServerView } from './real-servers/real-server.dto.js';
 import type { RealServerEntity } from './real-server.entity.js';
@@ -38,7 +37,7 @@ export class ServiceViews {
       this.observations.virtualServices(ids),
       this.policies.namesOf(services.flatMap(({ policyId }) => policyId ?? [])),
     ]);
-    const own = groupBy(servers, ({ virtualServiceId }) => virtualServiceId);
+    const own = Map.groupBy(servers, ({ virtualServiceId }) => virtualServiceId);
     return services.map((service, index) => {
       const traffic = this.traffic.sum(this.traffic.trafficOf(service.id));
       const policy = service.policyId === null ? null : (policies.get(service.policyId) ?? null);

@@ -1,6 +1,5 @@
 import type { EntityManager } from 'typeorm';
 import type { KindOf, SpecOf } from '#libs/kinds';
-import { groupBy } from '../../platform/common/group-by.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
@@ -40,7 +39,7 @@ export async function readMailObjects<Kind extends keyof ObjectsByKind>(
 ): Promise<(siteId: string) => readonly ObjectsByKind[Kind][]> {
   const condition = 'WHERE kind = $1 AND site_id = ANY ($2) ORDER BY id';
   const rows = siteIds.length === 0 ? [] : await readEntities(tx, SiteObjectEntity, condition, [kind, siteIds]);
-  const bySiteId = groupBy(rows as ObjectsByKind[Kind][], ({ siteId }) => siteId);
+  const bySiteId = Map.groupBy(rows as ObjectsByKind[Kind][], ({ siteId }) => siteId);
   return (siteId) => bySiteId.get(siteId) ?? [];
 }
 

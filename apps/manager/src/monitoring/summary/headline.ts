@@ -5,7 +5,6 @@ import {
   type ClientAvailabilityView,
   type SpareState,
 } from '../../fleet/availability/availability.dto.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import type { JudgedSite } from '../../sites/core/site-availabilities.js';
 import { SITE_CAUSES, type SiteCause } from '../../sites/core/site-availability.dto.js';
 import { CAUSE_NOUNS } from '../../sites/core/site-availability.js';
@@ -53,7 +52,7 @@ export function countAvailability(all: readonly Judged[]): AvailabilityCountsVie
 }
 
 export function groupSiteProblems(sites: readonly JudgedSite[]): SiteProblemView[] {
-  const groups = groupBy(sites, ({ availability: { state, cause } }) => `${state} ${cause}`);
+  const groups = Map.groupBy(sites, ({ availability: { state, cause } }) => `${state} ${cause}`);
   return PROBLEM_STATES.flatMap((state) =>
     SITE_CAUSES.flatMap((cause) => {
       const group = groups.get(`${state} ${cause}`);

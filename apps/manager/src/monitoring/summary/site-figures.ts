@@ -2,7 +2,6 @@ import type { EntityManager } from 'typeorm';
 import type { ServiceCondition } from '../../databases/status/service-conditions.js';
 import type { Issued } from '../../https/model/automatic-certificate.js';
 import { readThumbprint } from '../../https/model/read-certificates.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import { TimeSlice } from '../../platform/common/time-slice.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { statusOfCertificate } from '../../sites/core/certificate.js';
@@ -88,7 +87,7 @@ export function countBackups(
   idsAtRisk: ReadonlySet<string>,
 ): SiteBackupCountsView {
   const isRecent = (at: Date | null): boolean => at !== null && now.getTime() - at.getTime() < RECENT_BACKUP_MS;
-  const bySite = groupBy(times, ({ siteId }) => siteId);
+  const bySite = Map.groupBy(times, ({ siteId }) => siteId);
   const counts: SiteBackupCountsView = { total: sites.length, recent: 0, overdue: 0, damaged: 0, lastAt: null };
   for (const { id, createdAt } of sites) {
     // `idsAtRisk` says whether the databases without a time matter.

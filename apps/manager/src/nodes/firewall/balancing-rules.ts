@@ -1,5 +1,5 @@
 import { type DocumentSections, MEMBERS, type ServiceHealth, type TrafficRule, transportOf } from '#libs/contracts';
-import { type ForwardingMethod, groupBy, PROTOCOLS, type Tunnel } from '#libs/domain';
+import { type ForwardingMethod, PROTOCOLS, type Tunnel } from '#libs/domain';
 import { familyOfKey } from '#libs/ipvs';
 import { directorsOf } from '../../fleet/machine-documents/active-director.js';
 import type { ClusterView, ViewedVirtualService } from '../../fleet/machine-documents/cluster-view.js';
@@ -45,7 +45,7 @@ function mapHolders(view: ClusterView): Holders {
       writerRoles?.roles.filter(({ candidates }) => candidates.some((one) => one.machineId === nodeId)) ?? [];
     return [...addresses, ...roles.flatMap((role) => role.addresses)].map(({ address }) => ({ address, nodeId }));
   });
-  return groupBy(held, ({ address }) => address);
+  return Map.groupBy(held, ({ address }) => address);
 }
 
 function listTargets({ realServers, pool, health }: ViewedVirtualService, holders: Holders): Target[] {

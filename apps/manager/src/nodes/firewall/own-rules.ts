@@ -1,5 +1,5 @@
 import { portlessProtocol, SITES, type TrafficRule } from '#libs/contracts';
-import { groupBy, parsePorts, PROTOCOLS } from '#libs/domain';
+import { parsePorts, PROTOCOLS } from '#libs/domain';
 import type { FirewallRuleEntity } from './firewall.entity.js';
 
 type Traffic = Pick<TrafficRule, 'protocol' | 'ports'>;
@@ -18,7 +18,7 @@ export function parseTraffic(text: string): Traffic[] {
 
 /** Returns one entry for each protocol. */
 export function mergeTraffic(traffic: readonly Traffic[]): Traffic[] {
-  return [...groupBy(traffic, ({ protocol }) => protocol).values()].map((group) =>
+  return [...Map.groupBy(traffic, ({ protocol }) => protocol).values()].map((group) =>
     group.reduce((all, { ports }) => ({ ...all, ports: [...all.ports, ...ports] })),
   );
 }

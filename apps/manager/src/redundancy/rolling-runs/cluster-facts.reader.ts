@@ -8,7 +8,6 @@ import { ObservationsService } from '../../fleet/observations/observations.js';
 import { serverStatusIn } from '../../fleet/observations/observed-status.js';
 import type { ConsequenceView } from '../../nodes/outages/consequence.dto.js';
 import { ShutdownForecasts } from '../../nodes/outages/shutdown-forecasts.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { VERSION } from '../../platform/documentation/version.js';
 import type { WriterRoleView } from '../roles/api/writer-role.dto.js';
@@ -152,7 +151,9 @@ function listVirtualIps({ snapshot, view }: Reading): VirtualIpFacts[] {
     const returns = !shared.has(canonicalAddress(address)) || preferredDirectorId === holder.id;
     return [{ name: address, holderId: holder.id, directors, returns }];
   });
-  const groups = groupBy(each, ({ holderId, directors, returns }) => JSON.stringify([holderId, directors, returns]));
+  const groups = Map.groupBy(each, ({ holderId, directors, returns }) =>
+    JSON.stringify([holderId, directors, returns]),
+  );
   return [...groups.values()].flatMap((group) => {
     const name = group.map((one) => one.name).join(', ');
     return group.slice(0, 1).map((first) => ({ ...first, name }));

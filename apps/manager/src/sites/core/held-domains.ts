@@ -1,7 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { EntityManager } from 'typeorm';
 import { servedNames, shownDomain } from '#libs/sites';
-import { groupBy } from '../../platform/common/group-by.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { SiteEntity } from '../model/site.entity.js';
 import type { DomainOrigin } from '../model/site.js';
@@ -61,7 +60,7 @@ export function listDomains(held: readonly Pick<HeldDomain, 'domain'>[]): string
  * is validated, so that its owner cannot make this fail.
  */
 export async function takeDomains(tx: EntityManager, taken: readonly HeldDomain[]): Promise<void> {
-  for (const [id, lost] of groupBy(taken, ({ siteId }) => siteId)) {
+  for (const [id, lost] of Map.groupBy(taken, ({ siteId }) => siteId)) {
     const site = await tx.findOneByOrFail(SiteEntity, { id });
     const kept = site.domains.filter((domain) => !lost.some((one) => one.domain === domain));
     // A site needs a domain. This one is random, so that nobody can have taken it before.

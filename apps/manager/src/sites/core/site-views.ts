@@ -3,7 +3,6 @@ import { shownDomain } from '#libs/sites';
 import { readAccountNames } from '../../accounts/model/account.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import { Clock } from '../../platform/config/clock.js';
 import { type CertificateRecord, usesAutomaticHttps } from '../../https/model/automatic-certificate.js';
 import { siteHttpsStatusOf } from '../../https/model/https-status.js';
@@ -97,13 +96,13 @@ export class SiteViews {
     const rows = await preparedRows<{ id: string; name: string }>(this.transactor.reader, sql);
     const stores = new Map(rows.map(({ id, name }) => [id, { name, used: this.usage.readBySite(id) }]));
     const moves = new Map((await this.moves.open()).map((move) => [move.siteId, move]));
-    const copies = groupBy(await this.moves.copiesOf(sites.map(({ name }) => name)), ({ name }) => name);
+    const copies = Map.groupBy(await this.moves.copiesOf(sites.map(({ name }) => name)), ({ name }) => name);
     const records = await readCertificateRecords(
       this.transactor.reader,
       sites.map(({ id }) => id),
     );
     const siteIds = sites.map(({ id }) => id);
-    const backups = groupBy(await readBackupTimes(this.transactor.reader, siteIds), ({ siteId }) => siteId);
+    const backups = Map.groupBy(await readBackupTimes(this.transactor.reader, siteIds), ({ siteId }) => siteId);
     const cacheSupport = findCacheSupport(machines);
     const cachedIds = sites.filter(({ usesPageCache }) => usesPageCache).map(({ id }) => id);
     const cacheCounts = await readCacheCounts(this.transactor.reader, cachedIds, this.clock.now());

@@ -12,7 +12,6 @@ import { ConfigurationKinds } from '../../changes/kinds/configuration-kinds.js';
 import { assertUnreferenced } from '../../changes/kinds/field-references.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { findOwnAccountId } from '../../platform/actor/customers.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import { Clock } from '../../platform/config/clock.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { readEntities } from '../../platform/database/prepared.js';
@@ -429,7 +428,7 @@ const readDomains = (texts: readonly string[]): string[] =>
 async function examineClaims(tx: EntityManager, actor: Actor, inputs: readonly CreateSite[]): Promise<DomainClaim[]> {
   const kind = claimKindOf(actor);
   const claims: DomainClaim[] = [];
-  for (const [account, own] of groupBy(inputs, ({ spec }) => spec.account ?? '')) {
+  for (const [account, own] of Map.groupBy(inputs, ({ spec }) => spec.account ?? '')) {
     const accountId = kind === 'owner' ? findOwnAccountId(actor) : ((await findAccount(tx, account))?.id ?? null);
     const domains = own.flatMap(({ spec }) => readDomains(spec.domains));
     claims.push(await DomainClaim.examine(tx, { kind, accountId, siteId: null }, domains));

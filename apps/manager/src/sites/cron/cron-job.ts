@@ -1,7 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { CRON_JOBS_PER_SITE, type ServedCronJob, type ServedSite } from '#libs/contracts';
 import type { KindOf, SpecOf } from '#libs/kinds';
-import { groupBy } from '../../platform/common/group-by.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { SiteObjectEntity } from '../model/site-object.entity.js';
 import type { SiteEntity } from '../model/site.entity.js';
@@ -35,7 +34,7 @@ export async function readServedCronJobs(
   const clause = `WHERE kind = 'cron-job' AND site_id = ANY ($1) ORDER BY id`;
   const jobs = (await readEntities(tx, SiteObjectEntity, clause, [siteIds])) as CronJob[];
   return new Map(
-    [...groupBy(jobs, ({ siteId }) => siteId)].map(([siteId, own]) => [
+    [...Map.groupBy(jobs, ({ siteId }) => siteId)].map(([siteId, own]) => [
       siteId,
       // Undoing deletions can take a site over the limit, and nodes would refuse a document with more jobs.
       { cronJobs: own.slice(0, CRON_JOBS_PER_SITE).map(toServedJob) },

@@ -1,7 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { CRON_CATCH_UP_SECONDS, type CronRunState } from '#libs/contracts';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
-import { groupBy } from '../../platform/common/group-by.js';
 import { namesIn } from '../../platform/common/names-in.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -35,7 +34,7 @@ export class CronWatch extends BackgroundLoop {
 
   async work(): Promise<void> {
     await this.markOverdueRunsAsLost();
-    const failing = groupBy(await this.readFailingJobs(), ({ siteId }) => siteId);
+    const failing = Map.groupBy(await this.readFailingJobs(), ({ siteId }) => siteId);
     const raised = await this.alarms.raised(CODE);
     const parts = { alarms: this.alarms, transactor: this.transactor };
     for (const [siteId, [first, ...others]] of failing) {

@@ -1,7 +1,6 @@
 import { Injectable, type OnApplicationBootstrap } from '@nestjs/common';
 import type { ServedSite } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
-import { groupBy } from '../../platform/common/group-by.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { findTablesCalling } from '../../platform/database/triggers.js';
@@ -74,7 +73,7 @@ export class SiteSnapshots implements OnApplicationBootstrap {
     if (changedKeys.length === 0 && buckets.size === last.buckets.size) return last.sites;
     const known = changedKeys.flatMap((key) => last.buckets.get(key)?.sites ?? []);
     const stamped = await this.readBuckets(tx, changedKeys, known);
-    for (const [key, sites] of groupBy(stamped, ({ site }) => site.id.slice(-1))) {
+    for (const [key, sites] of Map.groupBy(stamped, ({ site }) => site.id.slice(-1))) {
       buckets.set(key, { sum: sites.reduce((sum, { stamp }) => sum + BigInt(stamp), 0n), sites });
     }
     const sites = [...buckets.values()].flatMap((bucket) => bucket.sites.map(({ site }) => site));

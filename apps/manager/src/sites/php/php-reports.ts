@@ -1,5 +1,4 @@
 import { messagesVersionOf } from '#libs/contracts';
-import { groupBy } from '../../platform/common/group-by.js';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { LimitHitView, SitePhpStatusView, UnenforcedLimitsView } from './site-php.dto.js';
 
@@ -42,7 +41,7 @@ export class PhpReports {
     const hits = nodes
       .flatMap(({ node, report }) => (report.php?.hits ?? []).map((hit) => ({ ...hit, node, at: new Date(hit.at) })))
       .sort((one, other) => other.at.getTime() - one.at.getTime());
-    this.hits = groupBy(hits, ({ siteId }) => siteId);
+    this.hits = Map.groupBy(hits, ({ siteId }) => siteId);
   }
 
   readStatus(siteId: string): Omit<SitePhpStatusView, 'restartedAt'> {

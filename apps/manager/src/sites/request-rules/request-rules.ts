@@ -7,7 +7,6 @@ import {
 } from '#libs/contracts';
 import type { KindOf, SpecOf } from '#libs/kinds';
 import { readRedirectTarget, readRulePath, type RuleInput } from '#libs/sites';
-import { groupBy } from '../../platform/common/group-by.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { SiteObjectEntity } from '../model/site-object.entity.js';
@@ -64,9 +63,9 @@ export async function readServedRequestRules(
   const siteIds = sites.map(({ id }) => id);
   const fields = new Map<string, Pick<ServedSite, 'redirects' | 'protectedDirectories'>>();
   // Undoing deletions can take a site over the limit, and nodes would refuse a document with more redirects.
-  for (const [siteId, own] of groupBy(await readRedirects(tx, siteIds), (one) => one.siteId))
+  for (const [siteId, own] of Map.groupBy(await readRedirects(tx, siteIds), (one) => one.siteId))
     fields.set(siteId, { redirects: own.slice(0, REDIRECTS_PER_SITE).map(({ spec }) => toServedRedirect(spec)) });
-  for (const [siteId, own] of groupBy(await readProtectedDirectories(tx, siteIds), (one) => one.siteId)) {
+  for (const [siteId, own] of Map.groupBy(await readProtectedDirectories(tx, siteIds), (one) => one.siteId)) {
     const protectedDirectories = own.map(({ spec }) => toServedDirectory(spec));
     fields.set(siteId, { ...fields.get(siteId), protectedDirectories });
   }

@@ -1,7 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { type ServedSite, type ServedUploadAccount, UPLOAD_ACCOUNTS_PER_SITE } from '#libs/contracts';
 import { keyBlobOf } from '#libs/uploads';
-import { groupBy } from '../../platform/common/group-by.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { SiteObjectEntity } from '../model/site-object.entity.js';
 import type { SiteEntity } from '../model/site.entity.js';
@@ -33,7 +32,7 @@ export async function readServedUploadAccounts(
   const clause = `WHERE kind = 'upload-account' AND site_id = ANY ($1) ORDER BY id`;
   const accounts = (await readEntities(tx, SiteObjectEntity, clause, [siteIds])) as UploadAccount[];
   return new Map(
-    [...groupBy(accounts, ({ siteId }) => siteId)].map(([siteId, own]) => [
+    [...Map.groupBy(accounts, ({ siteId }) => siteId)].map(([siteId, own]) => [
       siteId,
       // Undoing deletions can take a site over the limit, and nodes would refuse a document with more accounts.
       { uploadAccounts: own.slice(0, UPLOAD_ACCOUNTS_PER_SITE).map(toServedAccount) },

@@ -1,4 +1,3 @@
-import { groupBy } from '#libs/domain';
 import { LOGIN_SECONDS } from '../server/connection-budget.js';
 
 /** A connection of a site's user, or one that has not logged in. */
@@ -42,7 +41,7 @@ export function chooseExcess(sessions: readonly Session[], supplies: Supplies): 
   const choose = (some: readonly Session[], reason: string): void => {
     for (const session of some) chosen.set(session, reason);
   };
-  for (const [siteId, own] of groupBy(sessions, (session) => session.siteId ?? '')) {
+  for (const [siteId, own] of Map.groupBy(sessions, (session) => session.siteId ?? '')) {
     const busyFor = (seconds: number): Session[] => own.filter(({ busySeconds }) => busySeconds >= seconds);
     if (siteId === '') {
       choose(busyFor(LOGIN_SECONDS), `it had not logged in after ${LOGIN_SECONDS} seconds`);

@@ -1,5 +1,5 @@
 import { type FirewallSection, MEMBERS, PORTLESS_PROTOCOLS, type TrafficRule } from '#libs/contracts';
-import { familyOf, groupBy } from '#libs/domain';
+import { familyOf } from '#libs/domain';
 import { renderSet } from '#libs/net';
 
 export const TABLE = 'inet directorate_firewall';
@@ -24,7 +24,9 @@ const isGuarded = ({ kind, admitsGuests }: TrafficRule): boolean => kind === 'cl
 /** Merges rules that differ only in their destinations or ports, so that a thousand services cost a few lookups. */
 function mergeRules(rules: readonly TrafficRule[]): TrafficRule[] {
   const merge = (all: readonly TrafficRule[], field: 'ports' | 'destinations'): TrafficRule[] => {
-    const groups = groupBy(all, (rule) => JSON.stringify({ ...rule, purpose: '', [field]: rule[field].length === 0 }));
+    const groups = Map.groupBy(all, (rule) =>
+      JSON.stringify({ ...rule, purpose: '', [field]: rule[field].length === 0 }),
+    );
     return [...groups.values()].flatMap((group) =>
       group.slice(0, 1).map((first) => ({ ...first, [field]: group.map((rule) => rule[field]).flat() })),
     );

@@ -1,6 +1,5 @@
 import { lstat, readdir, statfs } from 'node:fs/promises';
 import type { ServedSite } from '#libs/contracts';
-import { groupBy } from '#libs/domain';
 import { messageOf } from '#libs/errors';
 import type { CommandRunner, SitePort } from '#libs/host';
 import type { Log } from '../../shared/log.js';
@@ -64,7 +63,7 @@ export class ScriptCaches {
     for (const user of present) if (!uids.has(user)) await this.attempt(user, () => this.remove(user));
     const users = present.filter((user) => uids.has(user));
     if (users.length === 0) return;
-    const running = groupBy(await port.processesOf(new Set(uids.values())), ({ uid }) => String(uid));
+    const running = Map.groupBy(await port.processesOf(new Set(uids.values())), ({ uid }) => String(uid));
     const active = new Set(users.filter((user) => running.has(String(uids.get(user)))));
     if (this.unmeasured.length === 0) this.unmeasured = users.filter((user) => !active.has(user));
     for (const user of new Set([...this.unmeasured.splice(0, IDLE_SITES_PER_ROUND), ...active]))

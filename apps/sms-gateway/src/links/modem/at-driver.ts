@@ -29,8 +29,8 @@ export class AtDriver implements Driver {
     path: string,
     private readonly onPdu: OnPdu,
   ) {
-    let onEnd: (reason: string) => void = () => undefined;
-    this.ended = new Promise((resolve) => (onEnd = resolve));
+    const { promise, resolve: onEnd } = Promise.withResolvers<string>();
+    this.ended = promise;
     this.line = new AtLine(path, {
       onUnsolicited: (news, data) => void this.handleUnsolicited(news, data).catch(() => undefined),
       onEnd,

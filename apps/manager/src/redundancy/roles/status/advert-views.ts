@@ -1,4 +1,3 @@
-import { groupBy } from '../../../platform/common/group-by.js';
 import type { PeerHeartbeatsView } from '../api/redundancy.dto.js';
 import { nodeIn, reportIn, type RolesSnapshot } from './roles-snapshot.js';
 
@@ -8,7 +7,7 @@ import { nodeIn, reportIn, type RolesSnapshot } from './roles-snapshot.js';
  */
 export function withAdverts(snapshot: RolesSnapshot, ofRoles: readonly PeerHeartbeatsView[]): PeerHeartbeatsView[] {
   const all = [...ofRoles, ...[...snapshot.machines.keys()].flatMap((fromId) => heardBy(snapshot, fromId))];
-  return [...groupBy(all, ({ from, to }) => `${from.nodeId} ${to.nodeId}`).values()].map((same) =>
+  return [...Map.groupBy(all, ({ from, to }) => `${from.nodeId} ${to.nodeId}`).values()].map((same) =>
     same.reduce(({ from, to, verdict, beats, meaning }, other) => ({
       from,
       to,
@@ -22,7 +21,7 @@ export function withAdverts(snapshot: RolesSnapshot, ofRoles: readonly PeerHeart
 function heardBy(snapshot: RolesSnapshot, fromId: string): PeerHeartbeatsView[] {
   const own = reportIn(snapshot, fromId)?.failover;
   if (own?.adverts === undefined) return [];
-  const byName = groupBy(own.adverts, ({ name }) => name);
+  const byName = Map.groupBy(own.adverts, ({ name }) => name);
   const shared = new Set(own.groups.map(({ routerId }) => routerId));
   return [...snapshot.machines].flatMap(([toId, { name }]): PeerHeartbeatsView[] => {
     const beats = (byName.get(name) ?? []).map(

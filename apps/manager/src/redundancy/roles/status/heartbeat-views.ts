@@ -1,4 +1,3 @@
-import { groupBy } from '../../../platform/common/group-by.js';
 import type { HeartbeatView, PeerHeartbeatsView } from '../api/redundancy.dto.js';
 import { nodeIn, reportIn, type RolesSnapshot } from './roles-snapshot.js';
 
@@ -10,7 +9,7 @@ export function heartbeatViews(snapshot: RolesSnapshot): PeerHeartbeatsView[] {
   return [...snapshot.machines.keys()].flatMap((fromId) => {
     const reported = reportIn(snapshot, fromId)?.arbiter?.heartbeats ?? [];
     const ofPeers = reported.filter(({ machineId }) => machineId !== fromId && snapshot.machines.has(machineId));
-    return [...groupBy(ofPeers, ({ machineId }) => machineId)].map(([toId, own]) => {
+    return [...Map.groupBy(ofPeers, ({ machineId }) => machineId)].map(([toId, own]) => {
       const beats = own.map(({ address, kind, isHeard, since }) => ({ address, kind, isHeard, since }));
       const pair = { from: nodeIn(snapshot, fromId), to: nodeIn(snapshot, toId), beats };
       return { ...pair, ...judge(snapshot, pair) };
@@ -20,7 +19,7 @@ export function heartbeatViews(snapshot: RolesSnapshot): PeerHeartbeatsView[] {
 
 /** Returns the addresses at which no heartbeat of any kind is answered. */
 export const deadPaths = (beats: readonly HeartbeatView[]): string[] =>
-  [...groupBy(beats, ({ address }) => address)].flatMap(([address, own]) =>
+  [...Map.groupBy(beats, ({ address }) => address)].flatMap(([address, own]) =>
     own.some(({ isHeard }) => isHeard) ? [] : address,
   );
 
@@ -52,7 +51,7 @@ function judge(
     };
   }
   // Many firewalls drop pings, so unanswered pings alone mean nothing.
-  const mute = [...groupBy(beats, ({ kind }) => kind)].flatMap(([kind, own]) =>
+  const mute = [...Map.groupBy(beats, ({ kind }) => kind)].flatMap(([kind, own]) =>
     kind === 'icmp' || own.some(({ isHeard }) => isHeard) ? [] : kind,
   );
   if (mute.length === 0) return { verdict: 'well', meaning: `${from.name} hears ${to.name} by every path.` };

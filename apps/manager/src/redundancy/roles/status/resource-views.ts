@@ -2,7 +2,6 @@ import { activeDirectorOfAddress, type ActiveDirectorInput } from '../../../flee
 import type { ClusterView, ViewedMachine } from '../../../fleet/machine-documents/cluster-view.js';
 import { silenceSince } from '../../../fleet/observations/freshness.js';
 import type { SharedVirtualIpsView } from '../../../load-balancing/failover/failover.dto.js';
-import { groupBy } from '../../../platform/common/group-by.js';
 import type { FailoverResourceView } from '../api/resource.dto.js';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
 import { hasAddress, nodeIn, reportIn, roleReportIn, type RolesSnapshot } from './roles-snapshot.js';
@@ -113,7 +112,7 @@ function describeSharedVirtualIps(snapshot: RolesSnapshot, group: SharedVirtualI
 function describeUnsharedVirtualIps(snapshot: RolesSnapshot, { view, groups }: Balancing): FailoverResourceView[] {
   const shared = new Set(groups.flatMap(({ addresses }) => addresses));
   const unshared = view.virtualIps.map(({ address }) => address).filter((address) => !shared.has(address));
-  const byDirector = groupBy(unshared, (address) => activeDirectorOfAddress(address, view)?.id ?? '');
+  const byDirector = Map.groupBy(unshared, (address) => activeDirectorOfAddress(address, view)?.id ?? '');
   return [...byDirector].map(([directorId, addresses]): FailoverResourceView => {
     const name = addresses.join(', ');
     const resource = { id: name, kind: 'virtual-ip' as const, name, standbys: [], lastFailover: null };

@@ -1,4 +1,3 @@
-import { groupBy } from '../../../platform/common/group-by.js';
 import type { NewAlarm } from '../../../records/alarms/alarm.js';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
 import { inForce } from '../../model/orders.js';
@@ -145,7 +144,7 @@ function ofStandbys(snapshot: RolesSnapshot, roles: readonly WriterRoleView[]): 
       role.candidates.filter(({ nodeId, isReady }) => !isReady && nodeId !== failedRegular(snapshot, role)),
     )
     .filter(({ nodeId, rank }) => rank !== 'survivor' && !isInMaintenance(snapshot, nodeId));
-  return [...groupBy(unready, ({ nodeId }) => nodeId)].map(([id, [first]]): NewAlarm => {
+  return [...Map.groupBy(unready, ({ nodeId }) => nodeId)].map(([id, [first]]): NewAlarm => {
     const { name } = nodeIn(snapshot, id);
     return {
       code: 'standby-unready',

@@ -6,7 +6,6 @@ import {
 import type { ViewedMachine } from '../../../fleet/machine-documents/cluster-view.js';
 import type { ConsequenceView } from '../../../nodes/outages/consequence.dto.js';
 import type { ShutdownForecast } from '../../../nodes/outages/shutdown-forecasts.js';
-import { groupBy } from '../../../platform/common/group-by.js';
 import type { WriterRoleView } from '../api/writer-role.dto.js';
 import { continuesWithout, partnerOf } from '../status/partnership-views.js';
 import { type Assumptions, listDelays, roleViews } from '../status/role-views.js';
@@ -135,7 +134,7 @@ export function forecastVirtualIps(
     return reason === undefined ? [] : [{ kind: 'virtual-ip', name, outcome: 'lost', reason }];
   });
   const followed = held.filter((address) => faultOf(address) === undefined);
-  const fates = [...groupBy(followed, successorsOf)].map(([successors, addresses]): ConsequenceView => ({
+  const fates = [...Map.groupBy(followed, successorsOf)].map(([successors, addresses]): ConsequenceView => ({
     kind: 'virtual-ip',
     name: addresses.join(', '),
     outcome: successors === '' ? 'lost' : 'moves',

@@ -1,5 +1,4 @@
 import { type AccountSurvey, DOCUMENT_ROOT_PATTERN, type SurveyedHost } from '#libs/contracts';
-import { groupBy } from '#libs/domain';
 import { userNameFor } from '#libs/sites';
 import type { ImportChoices, ImportPlan, PlannedSite } from '../../model/account-import.js';
 import { chooseImportedQuota } from '../../model/database-quota.js';
@@ -134,7 +133,7 @@ function listPhpWarnings(sites: readonly PlannedSite[], { phpVersions }: ImportF
     ({ isNew, phpVersion, formerPhpVersion: former }) =>
       isNew && (former === null ? phpVersion === null : !phpVersions.includes(former)),
   );
-  return [...groupBy(changed, ({ formerPhpVersion }) => formerPhpVersion ?? '')].map(([former, group]) => {
+  return [...Map.groupBy(changed, ({ formerPhpVersion }) => formerPhpVersion ?? '')].map(([former, group]) => {
     const names = group.map(({ domains }) => domains[0]).join(', ');
     return former === ''
       ? `The source does not name the former version of PHP. Check that these work with the newest: ${names}`

@@ -1,4 +1,4 @@
-import { type AddressFamily, groupBy } from '#libs/domain';
+import { type AddressFamily } from '#libs/domain';
 import type { CommandRunner } from '#libs/host';
 import { readOptional } from '../../../shared/read-optional.js';
 import {
@@ -44,7 +44,7 @@ export function parseUfwRules(text: string, family: AddressFamily): ForeignRule[
 }
 
 function listCommands(rules: readonly ForeignRule[], flows: readonly Flow[]): string[] {
-  const groups = groupBy(flows, (flow) => {
+  const groups = Map.groupBy(flows, (flow) => {
     const verb = findRule(rules, flow) === undefined ? 'allow' : 'prepend allow';
     return `ufw ${verb} proto ${flow.protocol} from ${flow.source ?? 'any'} to ${flow.destination ?? 'any'}`;
   });

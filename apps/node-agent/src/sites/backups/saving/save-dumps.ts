@@ -1,7 +1,6 @@
 import { mkdtemp, rename, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { HostedDatabase } from '#libs/contracts';
-import { groupBy } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import { errorOutputOf } from '#libs/host';
 import { isIncomplete, readCheckpoints } from '../../../databases/server/checkpoint-records.js';
@@ -97,7 +96,7 @@ export async function saveDumps(wanted: DumpsToSave): Promise<SavedDumps> {
     }
     if (finished.length >= SNAPSHOT_DATABASES || sumBytes() >= SNAPSHOT_BYTES) await flush();
   };
-  const sites = [...groupBy(databases, ({ siteId }) => siteId).values()];
+  const sites = [...Map.groupBy(databases, ({ siteId }) => siteId).values()];
   const waitForFlush = (): Promise<void> => saving.run(() => Promise.resolve());
   await runDumpQueue({ clock, sites, stallMs, measureBytes, dump, flush, waitForFlush });
   return saved;

@@ -1,5 +1,4 @@
 import type { BackupPartStatus } from '#libs/contracts';
-import { groupBy } from '#libs/domain';
 import { HOUR_MS } from '../../../shared/time-limit.js';
 import type { Snapshot } from '../snapshots.js';
 
@@ -35,5 +34,5 @@ export function selectSites(
   };
   const saved = parts.filter((part): part is SavedPart => part.snapshot !== undefined);
   saved.sort((one, other) => attemptedAtMs(one) - attemptedAtMs(other));
-  return [...groupBy(saved, ({ site }) => site).values()].filter((site) => site.some(isChosen));
+  return [...Map.groupBy(saved, ({ site }) => site).values()].filter((site) => site.some(isChosen));
 }
