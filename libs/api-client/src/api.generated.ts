@@ -13454,9 +13454,7 @@ export interface components {
             /** @description Connection sync daemons, as in ipvsadm(8) `--start-daemon`. The list replaces the previous list. */
             sync?: components["schemas"]["SyncDaemonsSpec"] | null;
             /** @description Sysctls under net.ipv4.vs, named without that prefix. A null value resets that sysctl. */
-            kernel?: {
-                [key: string]: unknown;
-            } | components["schemas"]["KernelSettingsSpec"] | null;
+            kernel?: components["schemas"]["KernelSettingsSpec"] | null;
             /**
              * @description Automatic failover of virtual IPs between directors, using VRRP. It can only be set cluster-wide. `routerId` is the
              *     VRRP router id of the first group of virtual IPs. It matters only with `multicast` or `usesVirtualMac`, where it
@@ -19814,7 +19812,6 @@ export interface components {
             /** @description Maximum message parts that each SIM may send per day (UTC). Null means no limit. */
             partsPerSimDay?: number | null;
             devices: {
-                /** Format: starts_with */
                 path: string & (unknown & unknown);
                 /** @description Always null: a secret is never shown. */
                 pin: string | null;
@@ -19910,7 +19907,6 @@ export interface components {
             /** @description Maximum message parts that each SIM may send per day (UTC). Null means no limit. */
             partsPerSimDay?: number | null;
             devices?: {
-                /** Format: starts_with */
                 path: string & (unknown & unknown);
                 /** @description A secret that is never shown. Omit it or send null to keep the current value. */
                 pin?: string | null;
