@@ -66,7 +66,7 @@ export class CommandExecutor {
   async execute(job: Job): Promise<void> {
     const running = this.inFlight.get(job.id);
     if (running !== undefined) return running.jobEnded;
-    const { promise: released, resolve: releaseJob } = Promise.withResolvers<void>();
+    const { promise: released, resolve: releaseJob }: PromiseWithResolvers<void> = Promise.withResolvers();
     const done = this.handleDelivery(job, releaseJob).finally(() => this.inFlight.delete(job.id));
     const jobEnded = Promise.race([done, released]);
     this.inFlight.set(job.id, { done, jobEnded });
