@@ -32,6 +32,10 @@ afterAll(async () => {
 const call = (...[method, path, body, headers]: [string, string, unknown?, Record<string, string>?]) =>
   ask(gateway.ports.http, method, path, body, headers);
 
+it('listens on every address, not only on localhost', async () => {
+  expect((await fetch(`http://127.0.0.2:${gateway.ports.http}/health`)).status).toBe(200);
+});
+
 describe('the HTTP API of a gateway', () => {
   it('accepts a message and reports its outcome', async () => {
     const { status, body } = await call('POST', '/messages', { to: '07700 900123', text: 'Your code is 1234.' });

@@ -87,6 +87,7 @@ export async function openHttp(
   routeSending(adapter.getInstance(), parts.credentials, parts.intake);
   routeCompatibleApis(adapter.getInstance(), parts);
   // Fastify's default is localhost. With an empty host, Node.js listens everywhere, also if the kernel has no IPv6.
-  await app.listen(port, '');
+  // Nest's own `listen` would turn that host into the default.
+  await adapter.getInstance().listen({ port, host: '' });
   return app;
 }
