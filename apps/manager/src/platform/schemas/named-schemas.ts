@@ -17,10 +17,20 @@ export function named<T extends z.ZodType>(direction: Direction, name: string, s
   return schema;
 }
 
+/** JSON Schema defines these formats, whereas zod's patterns for them change between its releases. */
+function omitAddressPattern({ jsonSchema }: { readonly jsonSchema: z.core.JSONSchema.BaseSchema }): void {
+  if (jsonSchema.format === 'ipv4' || jsonSchema.format === 'ipv6') delete jsonSchema.pattern;
+}
+
 /** All named schemas as JSON Schema (2020-12), which OpenAPI 3.1 uses as it is. */
 export function namedSchemas(): Record<string, JsonSchema> {
   const all = (['input', 'output'] as const).flatMap((io) => {
-    const { schemas } = z.toJSONSchema(registries[io], { io, uri: pathOf, unrepresentable: 'any' });
+    const { schemas } = z.toJSONSchema(registries[io], {
+      io,
+      uri: pathOf,
+      unrepresentable: 'any',
+      override: omitAddressPattern,
+    });
     return Object.entries(schemas).map(([name, schema]): [string, JsonSchema] => {
       const { $schema: _, $id: __, ...rest } = schema as JsonSchema;
       return [name, rest];
