@@ -21,9 +21,9 @@ export async function makeDeb(folder, { version, architecture, out, epochSeconds
   setModes(folder);
 
   const file = join(out, `${first.replace('Package: ', '')}_${version}_${architecture}.deb`);
-  // zstd compression needs Debian 12. Its output is a quarter larger than that of xz, but takes a twentieth of the
-  // time. Using one thread keeps the output independent of the number of CPUs.
-  const args = ['--root-owner-group', '-Zzstd', '-z10', '--threads-max=1', '--build', folder, file];
+  // xz packs Node.js smaller at this low level than zstd does in the same time, and higher levels take minutes. Using one
+  // thread keeps the output independent of the number of CPUs.
+  const args = ['--root-owner-group', '-Zxz', '-z1', '--threads-max=1', '--build', folder, file];
   const { status, output } = await run('dpkg-deb', args, { env: { SOURCE_DATE_EPOCH: String(epochSeconds) } });
   if (status !== 0) throw new Refusal(`dpkg-deb could not build ${file}:\n${tail(output)}`);
   return file;
