@@ -70,7 +70,7 @@ describe(EmbeddedRedis.name, () => {
 
   it('accepts the manager on its socket, and no client without a password', async () => {
     expect(await manager.ping()).toBe('PONG');
-    const nobody = connect({ path: server.socket, enableReadyCheck: false });
+    const nobody = connect({ path: server.socket, enableReadyCheck: false, protocol: 2 });
     await nobody.connect();
     await expect(nobody.get('x')).rejects.toThrow(/NOAUTH|NOPERM/);
   });

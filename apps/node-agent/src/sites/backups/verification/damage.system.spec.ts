@@ -165,7 +165,7 @@ describe.runIf(process.getuid?.() === 0)('the verification of a store', { timeou
   });
 
   it("refuses no site's backup while it checks and prunes", async () => {
-    const [failures, summary] = await Promise.all([
+    const [failures, { summary }] = await Promise.all([
       verify({ readsAll: true }),
       backups.backUpSite('main', 'shop', '2026-12-20T14:05:00Z'),
     ]);
