@@ -21,8 +21,8 @@ export async function makeDeb(folder, { version, architecture, out, epochSeconds
   setModes(folder);
 
   const file = join(out, `${first.replace('Package: ', '')}_${version}_${architecture}.deb`);
-  // xz packs Node.js smaller at this low level than zstd does in the same time, and higher levels take minutes. Using one
-  // thread keeps the output independent of the number of CPUs.
+  // Even at this fast level, xz packs Node.js smaller than zstd does in the same time. Using one thread keeps the output
+  // independent of the number of CPUs.
   const args = ['--root-owner-group', '-Zxz', '-z1', '--threads-max=1', '--build', folder, file];
   const { status, output } = await run('dpkg-deb', args, { env: { SOURCE_DATE_EPOCH: String(epochSeconds) } });
   if (status !== 0) throw new Refusal(`dpkg-deb could not build ${file}:\n${tail(output)}`);

@@ -38,7 +38,7 @@ const ENDS_SESSION = /NOAUTH|WRONGPASS|NOPERM|BUSY|LOADING|Connection is closed|
 
 function redisOptions(access: RedisAccess): Omit<RedisOptions, 'replyMapping'> {
   return {
-    // With protocol 3, ioredis would send commands that a node's user may not run.
+    // With protocol 3, the server could redirect ioredis to another host by a maintenance notice.
     protocol: 2,
     host: access.address,
     port: access.port,

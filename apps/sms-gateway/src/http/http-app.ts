@@ -87,7 +87,7 @@ export async function openHttp(
   routeSending(adapter.getInstance(), parts.credentials, parts.intake);
   routeCompatibleApis(adapter.getInstance(), parts);
   // Fastify's default is localhost. With an empty host, Node.js listens everywhere, also if the kernel has no IPv6.
-  // Nest's own `listen` would turn that host into the default.
+  // Fastify is called directly, because `app.listen` of Nest replaces an empty host with localhost.
   await adapter.getInstance().listen({ port, host: '' });
   return app;
 }

@@ -37,7 +37,7 @@ export const listTrafficOfSites = (rules: readonly OwnRule[], roles: readonly st
 /** Converts the admin's rules for other hosts that apply to a node with these roles. */
 export function listOwnRules(rules: readonly OwnRule[], roles: readonly string[]): TrafficRule[] {
   return selectForRoles(rules, roles)
-    // Without its only source, a rule for sites would apply to anyone.
+    // Skip a rule whose only source is `sites`. That source is removed below, and a rule without sources matches anyone.
     .filter(({ spec }) => spec.sources.length === 0 || spec.sources.some((source) => source !== SITES))
     .flatMap(({ name, spec }) =>
       mergeTraffic(spec.ports.flatMap(parseTraffic)).map((traffic) => ({

@@ -3,7 +3,7 @@ import type { RedisOptions } from 'ioredis';
 import type { RedisEndpoint, RedisTls } from '#libs/config';
 import { readTlsFile, systemAuthorities } from '../common/tls-files.js';
 
-/** The options of a client whose replies have the default types. */
+/** The options for `new Redis`. `replyMapping` is left out, because it would change the type of the client. */
 export type ClientOptions = Omit<RedisOptions, 'replyMapping'>;
 
 /** Translates the endpoint into the address and credential options of ioredis. */

@@ -17,7 +17,10 @@ export function named<T extends z.ZodType>(direction: Direction, name: string, s
   return schema;
 }
 
-/** JSON Schema defines these formats, whereas zod's patterns for them change between its releases. */
+/**
+ * Describes an IP address by its `format` alone. zod also adds a pattern, which changes between its releases and would
+ * then look like a change of the API.
+ */
 function omitAddressPattern({ jsonSchema }: { readonly jsonSchema: z.core.JSONSchema.BaseSchema }): void {
   if (jsonSchema.format === 'ipv4' || jsonSchema.format === 'ipv6') delete jsonSchema.pattern;
 }

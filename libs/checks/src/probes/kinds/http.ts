@@ -118,11 +118,11 @@ function send(check: HttpCheck, { host, target }: Question, socket: Socket): Pro
 }
 
 /**
- * Node.js sends no request over a socket on which data has already arrived, but health scripts behind inetd answer
- * without reading the request. It does not look for such data in other streams.
+ * Hides the socket behind a plain stream. The HTTP client of Node.js refuses a socket on which data has already arrived,
+ * and health scripts behind inetd send their answer without waiting for the request.
  */
 function wrap(socket: Socket): Duplex {
-  // @ts-expect-error: the types of Node.js omit this documented form.
+  // @ts-expect-error: Node.js accepts a pair of streams here, but @types/node allows only web streams.
   return Duplex.from({ readable: socket, writable: socket });
 }
 

@@ -1,4 +1,4 @@
-import { type AddressFamily } from '#libs/domain';
+import type { AddressFamily } from '#libs/domain';
 import type { CommandRunner } from '#libs/host';
 import { readOptional } from '../../../shared/read-optional.js';
 import {
