@@ -57,11 +57,9 @@ export async function addSftp(server: RentedServer): Promise<Check> {
 
 export async function addDns(server: RentedServer): Promise<Check> {
   await addRole(server, 'dns');
-  await server.cli(
-    `sites dns-services add main --name-servers ns.hosting.example --contact dns@hosting.example ${WAIT}`,
-  );
+  await server.cli(`dns services add main --name-servers ns.hosting.example --contact dns@hosting.example ${WAIT}`);
   await installPackages(server);
-  await server.cli(`sites dns add ${SITE} ${DOMAIN} ${WAIT}`);
+  await server.cli(`dns add ${SITE} ${DOMAIN} ${WAIT}`);
   return async () => {
     for (const address of server.addresses) {
       const type = isIPv6(address) ? 'AAAA' : 'A';
@@ -76,10 +74,10 @@ export async function addDns(server: RentedServer): Promise<Check> {
 
 export async function addMail(server: RentedServer): Promise<Check> {
   await addRole(server, 'mail');
-  await server.cli(`sites mail-services add main --host-name ${MAIL_HOST} --store main ${WAIT}`);
+  await server.cli(`mail services add main --host-name ${MAIL_HOST} --store main ${WAIT}`);
   await installPackages(server);
-  await server.cli(`sites mail-domains add ${SITE} ${DOMAIN}`);
-  await server.cli(`sites mailboxes add ${SITE} ${MAILBOX.address} --password ${WAIT}`, `${MAILBOX.password}\n`);
+  await server.cli(`mail domains add ${SITE} ${DOMAIN}`);
+  await server.cli(`mail mailboxes add ${SITE} ${MAILBOX.address} --password ${WAIT}`, `${MAILBOX.password}\n`);
   return async () => {
     const { address, ca } = server;
     const trust = ['--cacert', ca.rootFile, '--resolve', `${MAIL_HOST}:993:${address}`];

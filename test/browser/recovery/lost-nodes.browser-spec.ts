@@ -65,12 +65,12 @@ beforeAll(async () => {
     'nodes update node-1 --roles storage',
     'addresses add 192.0.2.80',
     'stores add main --node node-1 --device /dev/sdb',
-    'database-services add main --node node-1',
+    'databases services add main --node node-1',
     'sites add shop.example',
     'sites add blog.example',
-    'sites databases add shop shop_wp',
-    'database-services add spare --node node-1 --port 7500',
-    'database-services add other --node node-2',
+    'databases add shop shop_wp',
+    'databases services add spare --node node-1 --port 7500',
+    'databases services add other --node node-2',
   ])
     await cli(line);
   browser = await openBrowser();
@@ -97,7 +97,7 @@ it('takes nothing from a member that is only down, and refuses bad input', async
 
 it('refuses a standby that would stop the service', async () => {
   const spec = { standbyNodeId: lost.machine.id, address: '10.77.0.60' };
-  await cli('database-services add third --node node-2 --port 7600');
+  await cli('databases services add third --node node-2 --port 7600');
   await expect.poll(() => sections().databaseServers?.length, PATIENT).toBe(2);
   const refused = await cluster.admin.patch(`/database-services/${sections().databaseServers?.[1]?.id}`, { spec });
   expect(refused.text).toContain('The voters have no majority');
@@ -105,7 +105,7 @@ it('refuses a standby that would stop the service', async () => {
 
 it('lets a service whose node was removed start empty', async () => {
   await cli('nodes remove node-1 --force --confirm node-1 --wait');
-  await cli('database-services update spare --node node-2 --accept-data-loss');
+  await cli('databases services update spare --node node-2 --accept-data-loss');
   await expect.poll(() => sections().databaseServers?.map(({ name }) => name), PATIENT).toContain('spare');
 });
 

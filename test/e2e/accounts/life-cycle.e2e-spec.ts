@@ -436,7 +436,7 @@ describe('the scope accounts:write', () => {
 
 describe('the command line', () => {
   it('takes an account from its order to its removal', async () => {
-    await cli('plans add small --disk-megabytes 2000 --sites 2 --mailboxes 5');
+    await cli('plans add small --disk 2000M --sites 2 --mailboxes 5');
     await cli('plans update small --mailboxes unlimited');
     expect(await cli('plans list --search small')).toMatch(/small +2G +2 +unlimited +unlimited +unlimited/);
     await cli('accounts order ada ada.example --plan small --email ada@ada.example --password');

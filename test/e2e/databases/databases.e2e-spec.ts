@@ -236,7 +236,7 @@ describe('a database', () => {
       await customer.post(`${path}/dump`, {}),
     ];
     expect(refusals.map(({ status }) => status)).toEqual([403, 403, 403, 403]);
-    await cli('databases update shop shop_wp --quota-megabytes 1');
+    await cli('databases update shop shop_wp --quota 1M');
   });
 
   it('shows its size, and raises an alarm while it is over its quota', async () => {

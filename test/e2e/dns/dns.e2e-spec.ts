@@ -72,7 +72,7 @@ async function accepted(request: PromiseLike<{ status: number; text: string; bod
   return body as { object: { id: string }; revision: number };
 }
 
-const onZone = (verb: string, ...args: string[]) => succeed('sites', 'dns', verb, 'shop', 'shop.test', ...args);
+const onZone = (verb: string, ...args: string[]) => succeed('dns', verb, 'shop', 'shop.test', ...args);
 const readZone = async (): Promise<Zone> => (await admin.get(`/dns-zones/${zoneId}`)).body as Zone;
 const addSite = (name: string, ...domains: string[]) =>
   accepted(admin.post('/sites', { name, spec: { domains, php: false, virtualIp: '192.0.2.80' } }));
@@ -152,7 +152,7 @@ describe('the DNS service', () => {
       '--contact',
       service.contact,
     ];
-    await succeed('sites', 'dns-services', 'add', 'main', ...flags);
+    await succeed('dns', 'services', 'add', 'main', ...flags);
     expect(await listRealServers()).toEqual(
       ['tcp', 'udp'].flatMap((one) => [1, 2].map((n) => `dns-${one}-192-0-2-53 dns-${n}`)),
     );
@@ -199,7 +199,7 @@ describe('a zone', () => {
   });
 
   it('can be for an international domain', async () => {
-    await succeed('sites', 'dns', 'add', 'shop', 'books', '--domain', 'Bücher.test');
+    await succeed('dns', 'add', 'shop', 'books', '--domain', 'Bücher.test');
     await expectAnswer('xn--bcher-kva.test +noidnin', '192.0.2.80');
   });
 
@@ -234,7 +234,7 @@ describe('a zone', () => {
   it('names all faulty lines of a file at once, and imports the others on request', async () => {
     const [{ records }, file] = [(await readZone()).spec, join(stores.dir, 'faulty')];
     await writeFile(file, '@ MX 10 mx.provider.de\nkept TXT v=spf1 mx -all\nshop 60 A Parked\n@ CNAME cdn.example.\n');
-    const { status, text } = await directorate('sites', 'dns', 'update', 'shop', 'shop.test', '--zone-file', file);
+    const { status, text } = await directorate('dns', 'update', 'shop', 'shop.test', '--zone-file', file);
     expect([status === 0, (await readZone()).spec.records]).toEqual([false, records]);
     expect(text).toMatch(
       /3 lines .*\n.*line 1: .*final dot.*\n.*line 3: .*GoDaddy.*\n.*line 4: .*CNAME.*\n.*--skip-faulty-lines/,
@@ -293,7 +293,7 @@ describe('a zone', () => {
     await accepted(admin.post(`/revisions/${revision}/undo`, {}));
     await expectAnswer('www.shop.test', '192.0.2.80');
     expect(await readSerial(first)).toBeGreaterThan(serial);
-    await succeed('sites', 'dns-services', 'update', 'main', '--name-servers', 'ns1.hosting.test');
+    await succeed('dns', 'services', 'update', 'main', '--name-servers', 'ns1.hosting.test');
     await expectAnswer('shop.test NS', 'ns1.hosting.test.');
   });
 
@@ -312,8 +312,8 @@ describe('a zone', () => {
 
   it('is copied by a secondary that has the key', async () => {
     await succeed(
-      'sites',
-      'dns-services',
+      'dns',
+      'services',
       'update',
       'main',
       '--secondaries',
@@ -326,7 +326,7 @@ describe('a zone', () => {
     await expect
       .poll(async () => (await readZone()).status, SOON)
       .toMatchObject({ state: 'degraded', reason: expect.stringContaining('The secondary') as string });
-    await succeed('sites', 'dns-services', 'update', 'main', '--secondaries', '');
+    await succeed('dns', 'services', 'update', 'main', '--secondaries', '');
     await expect.poll(copy, SOON).toContain('Transfer failed');
   });
 
@@ -412,10 +412,10 @@ describe('a name server', () => {
   });
 
   it('stops when the service is deleted, which its zones prevent', async () => {
-    await expect(succeed('sites', 'dns-services', 'remove', 'main')).rejects.toThrow(/still has 3 zones/);
-    await succeed('sites', 'dns', 'remove', 'shop', 'shop.test', 'books');
-    await succeed('sites', 'dns', 'remove', 'rival', 'rival.test');
-    await succeed('sites', 'dns-services', 'remove', 'main');
+    await expect(succeed('dns', 'services', 'remove', 'main')).rejects.toThrow(/still has 3 zones/);
+    await succeed('dns', 'remove', 'shop', 'shop.test', 'books');
+    await succeed('dns', 'remove', 'rival', 'rival.test');
+    await succeed('dns', 'services', 'remove', 'main');
     await expect.poll(() => first.server.part.programs(), SOON).toEqual([]);
     expect(await listRealServers()).toEqual([]);
   });

@@ -115,8 +115,8 @@ it.each([
 
 it('serves sites, DNS and mail there without a virtual service, a writer role or failover', async () => {
   await cli('sites add shop.example --user shop');
-  await cli('sites dns-services add main --name-servers ns.hosting.example --contact dns@hosting.example');
-  await cli('sites mail-services add main --host-name mail.hosting.example --store main');
+  await cli('dns services add main --name-servers ns.hosting.example --contact dns@hosting.example');
+  await cli('mail services add main --host-name mail.hosting.example --store main');
   const document = await documentOf(nodes[0]);
   expect(document).toMatchObject({
     addresses: [],
@@ -170,11 +170,11 @@ it('shows its sites as down if its node is no app server', async () => {
 });
 
 it('gives the address of a removed node to no other, and shows its sites as down', async () => {
-  await cli(`sites dns-services update main --addresses ${OWN},10.77.0.80`);
+  await cli(`dns services update main --addresses ${OWN},10.77.0.80`);
   const refusal = await cluster.admin.delete(`/nodes/${nodes[0].machine.id}?force=true`);
   expect(refusal.text).toContain(`clients may get no answer at ${OWN}`);
   await cli('nodes remove node-1 --force --confirm node-1 --wait');
-  expect(await cli('sites dns-services list')).not.toContain(OWN);
+  expect(await cli('dns services list')).not.toContain(OWN);
   expect(await cli('sites show shop')).toContain('belongs to a node that was removed');
   const document = await documentOf(nodes[1]);
   expect(document?.addresses.map(({ address }) => address)).toEqual(['10.77.0.80']);

@@ -101,7 +101,7 @@ describe('a mailbox', () => {
     await expect
       .poll(readStatus, PATIENT)
       .toEqual({ state: 'down', reason: expect.stringContaining('118 %') as string });
-    await cli('mail mailboxes update shop full@shop.example --quota-megabytes 125');
+    await cli('mail mailboxes update shop full@shop.example --quota 125M');
     expect(await readStatus()).toMatchObject({ state: 'degraded' });
   });
 

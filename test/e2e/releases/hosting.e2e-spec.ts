@@ -114,7 +114,7 @@ describe.each(CASES)('the sites of release %s, with today’s manager and agent'
     client = manager.stranger().with(release.facts.token);
     const readStatus = async () => (await findNamed<Schemas['NodeView']>('/nodes', 'web-1')).status;
     await expect.poll(readStatus, PATIENT).toMatchObject({ agentVersion: AGENT_VERSION });
-    await directorate('sites', 'dns', 'add-record', 'blog', 'blog.example', 'new', 'A', '198.51.100.82');
+    await directorate('dns', 'add-record', 'blog', 'blog.example', 'new', 'A', '198.51.100.82');
     await expect.poll(() => resolveSecurely('new.blog.example'), PATIENT).toMatch(/fully validated.*198\.51\.100\.82/s);
     const zone = await findNamed<Schemas['DnsZoneView']>('/dns-zones', 'blog.example');
     expect(zone.status.signingKey).toMatchObject(recorded.signingKey);
@@ -132,9 +132,9 @@ describe.each(CASES)('the sites of release %s, with today’s manager and agent'
 
   it('restores the files, the database and the mail from a requested backup and from a nightly one', async () => {
     const { requested, nightly } = recorded.backups;
-    await expect.poll(() => directorate('sites', 'backups', 'list', 'blog'), PATIENT).toContain('blog_wp');
+    await expect.poll(() => directorate('backups', 'list', 'blog'), PATIENT).toContain('blog_wp');
     for (const backup of [requested, nightly]) {
-      await directorate('sites', 'backups', 'restore', 'blog', backup.name, '--mail', '--zones', '--wait');
+      await directorate('backups', 'restore', 'blog', backup.name, '--mail', '--zones', '--wait');
       await expectRestored(backup);
     }
   });

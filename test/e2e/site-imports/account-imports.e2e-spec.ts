@@ -22,7 +22,7 @@ const homeOf = (site: string, path = '') => join(node.directory, 'www', site, pa
 beforeAll(async () => {
   node = await ImportingCluster.start();
   await cli('login');
-  await cli('plans add roomy --disk-megabytes 1000');
+  await cli('plans add roomy --disk 1000M');
   await cli('plans add tiny --sites 2');
 });
 afterEach(() => {

@@ -89,10 +89,8 @@ beforeAll(async () => {
   await directorate('addresses add 10.0.0.80');
   await directorate('addresses add 10.0.0.53 --public-address 203.0.113.53');
   await directorate('sites add shop.test');
-  await directorate(
-    'sites dns-services add main --addresses 10.0.0.53 --name-servers ns.shop.test --contact a@shop.test',
-  );
-  await directorate('sites dns add shop shop.test');
+  await directorate('dns services add main --addresses 10.0.0.53 --name-servers ns.shop.test --contact a@shop.test');
+  await directorate('dns add shop shop.test');
   await admin.post('/upload-accounts', { site: 'shop', name: 'ada', spec: { password: 'a long password' } });
 });
 afterAll(async () => {
@@ -127,13 +125,13 @@ describe('a public address', () => {
   it("is the one that the mail service's MX and SPF records lead to", async () => {
     await manager.query(`UPDATE machine SET roles = '{app-server,mail}' WHERE name = 'web-1'`);
     await directorate('addresses add 10.0.0.31 --node web-1 --public-address 203.0.113.31');
-    expect(await directorate('sites mail-services add main --host-name mail.shop.test --store main')).toContain(
+    expect(await directorate('mail services add main --host-name mail.shop.test --store main')).toContain(
       'must resolve to 203.0.113.31',
     );
     await admin.post('/mail-domains', { site: 'shop', name: 'shop.test', spec: {} });
     await answerTo('shop.test TXT').toContain('v=spf1 a:mail.shop.test');
     await answerTo('mail.shop.test').toBe('203.0.113.31');
-    await directorate('sites mail-services update main --public-address 203.0.113.25');
+    await directorate('mail services update main --public-address 203.0.113.25');
     await answerTo('mail.shop.test').toBe('203.0.113.25');
     await sections().toMatchObject({ nat: { mail: { address: '10.0.0.31', publicAddress: '203.0.113.25' } } });
     await manager.query(`DELETE FROM site_object WHERE kind = 'mail-domain'; DELETE FROM mail_service`);
@@ -238,7 +236,7 @@ it('orders a certificate for names that resolve to a public address and to a pro
   // The API refuses loopback addresses, which are the only ones that the CA can reach here.
   await manager.query(`UPDATE address SET public_address = '${ROUTER}' WHERE address = '10.0.0.80'`);
   await Promise.all([forwardFrom(ROUTER), forwardFrom(PROXY)]);
-  await directorate(`sites dns add-record shop shop.test www A ${PROXY}`);
+  await directorate(`dns add-record shop shop.test www A ${PROXY}`);
   await answerTo('www.shop.test').toBe(PROXY);
   const address = `127.0.0.1:${nameServer.server.port}`;
   pebble = await Pebble.start({ address }, ports.http);

@@ -36,14 +36,14 @@ class LagTrial {
     const writer = await this.holdStandbyUp();
     await this.cluster.cli('redundancy', 'handover', ROLE, otherThan(writer).name);
     await this.sellUntilShown(['redundancy', 'roles', ROLE], 'the holder keeps serving');
-    await this.sellUntilShown(['database-services', 'list'], 'degraded', BLAME);
+    await this.sellUntilShown(['databases', 'services', 'list'], 'degraded', BLAME);
     await this.sellUntilShown(['alarms', 'list'], 'The database service main is degraded', BLAME);
     await this.finishMove(writer, 'a handover');
   }
 
   async drain(): Promise<void> {
     const writer = await this.holdStandbyUp();
-    await this.sellUntilShown(['database-services', 'list'], 'degraded');
+    await this.sellUntilShown(['databases', 'services', 'list'], 'degraded');
     await this.sellUntilShown(['redundancy', 'handover', ROLE, '--dry-run'], `The database ${CULPRIT} holds it up`);
     await this.cluster.cli('maintenance', 'start', writer.name, '--for', '1h');
     await this.sellUntilShown(['maintenance', 'list', writer.name], 'the holder keeps serving', CULPRIT);
@@ -53,10 +53,10 @@ class LagTrial {
 
   async failOver(): Promise<void> {
     const writer = await this.holdStandbyUp();
-    await this.sellUntilShown(['database-services', 'list'], 'degraded');
+    await this.sellUntilShown(['databases', 'services', 'list'], 'degraded');
     await this.cluster.nodes.powerOff(writer);
     await eventually('the failover to say what it waits for', PATIENCE_MS, async () => {
-      const shown = await this.cluster.cli('database-services', 'list');
+      const shown = await this.cluster.cli('databases', 'services', 'list');
       waitUnless(shown.includes('It is taking over') && shown.includes(BLAME), shown);
       return true;
     });

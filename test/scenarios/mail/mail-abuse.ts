@@ -35,15 +35,15 @@ export const mailAbuse: Scenario<HostingCluster> = {
     );
     expect((await askImap(cluster, hostile, '')).includes('INBOX'), 'another mailbox is blocked, too');
     measure(`after ${GUESSES} wrong passwords, the client cannot log in to that mailbox any more`);
-    const blocks = await cluster.cli('sites', 'mail-services', 'blocks');
+    const blocks = await cluster.cli('mail', 'blocks');
     expect(blocks.includes(honest), blocks);
-    await cluster.cli('sites', 'mail-services', 'unblock', CLIENT.ipv4);
+    await cluster.cli('mail', 'unblock', CLIENT.ipv4);
     await eventually('the login to work again', PATIENCE_MS, async () =>
       (await askImap(cluster, honest, '')).includes('INBOX'),
     );
     const report = await cluster.cli('sites', 'verify', 'honest');
     expect(report.includes('was signed and delivered'), report);
-    const trace = await cluster.cli('sites', 'mail-services', 'trace', 'victim@elsewhere.example');
+    const trace = await cluster.cli('mail', 'trace', 'victim@elsewhere.example');
     expect(trace.includes('Relay access denied'), trace);
   },
 };

@@ -91,7 +91,7 @@ export const mailClients: Scenario<HostingCluster> = {
     const [list, copy] = [join(cluster.directory, 'logins.csv'), `copy@${DOMAIN}`];
     await writeFile(list, `${copy},${MAIL.password},${address}\n`);
     const fetch = () =>
-      cluster.cli('sites', 'mailboxes', 'fetch', 'moving', CLIENT.ipv4, '--list', list, '--add', '--server-ca', caFile);
+      cluster.cli('mail', 'mailboxes', 'fetch', 'moving', CLIENT.ipv4, '--list', list, '--add', '--server-ca', caFile);
     for (const expected of ['got 1 new message,', 'got 0 new messages,']) {
       const printed = await fetch();
       expect(printed.includes(expected), printed);

@@ -39,7 +39,7 @@ export const mailFailover: Scenario<HostingCluster> = {
       await traffic.stop();
     }
     await eventually('the queue to be empty', PATIENCE_MS, async () =>
-      (await cluster.cli('sites', 'mail-services', 'retry')).includes('The queue is empty.'),
+      (await cluster.cli('mail', 'retry')).includes('The queue is empty.'),
     );
     measure(await traffic.verify());
     expect(Math.max(...gaps) <= IMAP_SECONDS, `IMAP was unreachable for more than ${IMAP_SECONDS} s`);

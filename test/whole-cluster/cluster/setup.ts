@@ -51,15 +51,15 @@ async function balanceGateways(cluster: WholeCluster): Promise<void> {
 
 async function addZone(cluster: WholeCluster): Promise<void> {
   const names = '--name-servers ns1.hosting.example,ns2.hosting.example --contact hostmaster@hosting.example';
-  await cluster.cli(`sites dns-services add main --addresses ${VIRTUAL_IP} ${names} ${WAIT}`);
-  await cluster.cli(`sites dns add ${SITE.name} ${SITE.domain} ${WAIT}`);
+  await cluster.cli(`dns services add main --addresses ${VIRTUAL_IP} ${names} ${WAIT}`);
+  await cluster.cli(`dns add ${SITE.name} ${SITE.domain} ${WAIT}`);
 }
 
 export async function addMailbox(cluster: WholeCluster, address: string): Promise<void> {
   const service = `--host-name mail.hosting.example --address ${address} --store main`;
-  await cluster.cli(`sites mail-services add main ${service}`);
-  await cluster.cli(`sites mail-domains add ${SITE.name} ${SITE.domain}`);
-  await cluster.cli(`sites mailboxes add ${SITE.name} ${MAILBOX.address} --password`, `${MAILBOX.password}\n`);
+  await cluster.cli(`mail services add main ${service}`);
+  await cluster.cli(`mail domains add ${SITE.name} ${SITE.domain}`);
+  await cluster.cli(`mail mailboxes add ${SITE.name} ${MAILBOX.address} --password`, `${MAILBOX.password}\n`);
 }
 
 /** The default timeout of one second is too short for these servers, and each probe of SFTP starts a process. */

@@ -61,8 +61,8 @@ echo json_encode([
 export async function publishSite(cluster: WholeCluster): Promise<void> {
   const { name, databasePassword } = SITE;
   const sftp = await SftpClient.create(outside, UPLOAD_KEY_FILE);
-  await cluster.cli(`sites databases add ${name} ${name}`);
-  await cluster.cli(`sites database-users add ${name} ${name} --databases ${name} --password`, `${databasePassword}\n`);
+  await cluster.cli(`databases add ${name} ${name}`);
+  await cluster.cli(`databases users add ${name} ${name} --databases ${name} --password`, `${databasePassword}\n`);
   await cluster.cli(`sites upload-accounts add ${name} ${UPLOAD_ACCOUNT} --key-file ${UPLOAD_KEY_FILE}.pub --wait`);
 
   const source = join(CLUSTER_DIRECTORY, 'site');

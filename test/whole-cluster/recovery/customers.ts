@@ -38,19 +38,19 @@ async function addSite(cluster: WholeCluster, site: string): Promise<void> {
   const request = `openssl req -x509 -newkey rsa:2048 -noenc -days 90 ${names}`.split(' ');
   await mustRun(outside, [...request, '-out', chain, '-keyout', `${chain}.key`]);
   await cluster.cli(`sites add ${domain} --user ${site} --quota 50M --certificate ${chain} --key ${chain}.key`);
-  await cluster.cli(`sites databases add ${site} ${site}`);
-  await cluster.cli(`sites database-users add ${site} ${site} --databases ${site} --password`, `${PASSWORD}\n`);
-  await cluster.cli(`sites dns add ${site} ${domain}`);
-  await cluster.cli(`sites mail-domains add ${site} ${domain}`);
-  await cluster.cli(`sites mailboxes add ${site} info@${domain} --password`, `${PASSWORD}\n`);
+  await cluster.cli(`databases add ${site} ${site}`);
+  await cluster.cli(`databases users add ${site} ${site} --databases ${site} --password`, `${PASSWORD}\n`);
+  await cluster.cli(`dns add ${site} ${domain}`);
+  await cluster.cli(`mail domains add ${site} ${domain}`);
+  await cluster.cli(`mail mailboxes add ${site} info@${domain} --password`, `${PASSWORD}\n`);
 }
 
 async function addObjects(cluster: WholeCluster, site: string): Promise<void> {
   const domain = domainOf(site);
   await cluster.cli(`sites upload-accounts add ${site} ${site}-deploy --key-file ${UPLOAD_KEY_FILE}.pub`);
-  await cluster.cli(`sites dns update ${site} ${domain} --dnssec`);
-  await cluster.cli(`sites dns add-record ${site} ${domain} static A ${VIRTUAL_IP}`);
-  await cluster.cli(`sites mail-forwarders add ${site} sales@${domain} --destinations info@${domain}`);
+  await cluster.cli(`dns update ${site} ${domain} --dnssec`);
+  await cluster.cli(`dns add-record ${site} ${domain} static A ${VIRTUAL_IP}`);
+  await cluster.cli(`mail forwarders add ${site} sales@${domain} --destinations info@${domain}`);
   const job = ['--schedule', '* * * * *', '--command', 'date +%s >html/cron.txt'];
   await cluster.cli(['sites', 'cron-jobs', 'add', site, 'clock', ...job]);
 }

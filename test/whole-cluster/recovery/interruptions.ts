@@ -15,7 +15,7 @@ const FIND_LOAD = "SELECT id FROM information_schema.processlist WHERE info LIKE
 /** Cuts the power of the server that holds all roles, while restic has its lock in the repository. */
 export async function interruptBackup(cluster: WholeCluster, holder: Machine): Promise<void> {
   const listLocks = async (): Promise<string[]> => (await listObjects()).filter((one) => /\/locks\/\w/.test(one));
-  await cluster.cli(`sites backups create ${SITE}`);
+  await cluster.cli(`backups create ${SITE}`);
   await eventually('restic to lock the repository', RECOVERY_MS, async () => (await listLocks()).length > 0, 50);
   await holder.cutPower();
   expect((await listLocks()).length > 0, 'restic had finished before the power cut.');
@@ -31,9 +31,9 @@ export async function interruptRestore(cluster: WholeCluster, holder: Machine): 
     return { page: JSON.parse(page) as unknown, archive: await writer.run(`${SQL} "CHECKSUM TABLE archive"`) };
   };
   const saved = await until('the site', () => readSite(holder));
-  await cluster.cli(`sites backups create ${SITE} --wait`);
+  await cluster.cli(`backups create ${SITE} --wait`);
   const backup = await findNewestBackup(cluster, SITE);
-  const restore = `sites backups restore ${SITE} ${backup} --only-path private --only-database ${SITE}`;
+  const restore = `backups restore ${SITE} ${backup} --only-path private --only-database ${SITE}`;
   const current = await readSite(holder, '&fill');
 
   await cluster.cli(restore);

@@ -29,7 +29,7 @@ async function expectVersion(cluster: WholeCluster, version: string): Promise<vo
 
 async function backUpWithFormerRelease(cluster: WholeCluster): Promise<Backup> {
   await enableSftpBackups(cluster);
-  await until('the backup', () => cluster.cli(`sites backups create ${SITE.name} --wait`));
+  await until('the backup', () => cluster.cli(`backups create ${SITE.name} --wait`));
   return { name: await findNewestBackup(cluster, SITE.name), rows: (await readStored()).row };
 }
 

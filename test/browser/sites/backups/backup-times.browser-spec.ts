@@ -28,9 +28,9 @@ beforeAll(async () => {
   await cli('login');
   await cli('addresses add 192.0.2.80');
   await cli('stores add main --node node-1 --size 10G');
-  await cli('database-services add main --node node-1');
+  await cli('databases services add main --node node-1');
   await cluster.admin.post('/sites', { name: 'shop', spec: { domains: ['shop.example'] } });
-  await cli('sites databases add shop orders');
+  await cli('databases add shop orders');
   await manager.query('UPDATE cluster SET is_rehearsal = true');
   await cluster.restart(() => Promise.resolve());
   browser = await openBrowser();

@@ -238,7 +238,7 @@ describe('the mail relay', () => {
   });
 
   it('needs no password, and there is only one', async () => {
-    await directorate('sites', 'mail-relays', 'add', 'provider', '--host', 'smtp.example.net');
+    await directorate('mail', 'relays', 'add', 'provider', '--host', 'smtp.example.net');
     await expect
       .poll(relay)
       .toEqual({ host: 'smtp.example.net', port: 587, encryption: 'starttls', login: null, sender: '' });
@@ -286,7 +286,7 @@ describe('the mail relay', () => {
     await expect
       .poll(readAlarms)
       .toEqual(['Waiting mail of shop could not be delivered, and is kept on node-1 (messages: 2).']);
-    await directorate('sites', 'mail-relays', 'remove', 'provider');
+    await directorate('mail', 'relays', 'remove', 'provider');
     expect(await readAlarms()).toEqual([]);
     await expect.poll(relay).toBeUndefined();
   });

@@ -97,7 +97,7 @@ export class BackupCluster {
     for (const server of APP_SERVERS) await giveOwnFolders(this.nodes.machine(server));
     await this.#post('/addresses', { spec: { address: SITES_ADDRESS } });
     await this.#post('/stores', { name: 'files', spec: { kind: 'external', servers: [CLIENT.ipv4], path } });
-    await this.cli('database-services add main --node web-a --standby web-b --address 10.86.0.60');
+    await this.cli('databases services add main --node web-a --standby web-b --address 10.86.0.60');
     await this.untilProtected();
   }
 }

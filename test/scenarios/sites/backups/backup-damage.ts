@@ -51,8 +51,8 @@ async function findLargestPack(cluster: BackupCluster): Promise<string> {
 async function expectRestore(cluster: BackupCluster): Promise<void> {
   const checksum = await cluster.query('shop', 'CHECKSUM TABLE entry');
   await cluster.query('shop', 'DELETE FROM entry');
-  const [newest] = /^\d{4}-\S+/m.exec(await cluster.cli('sites backups list shop')) ?? [];
-  await cluster.cli(`sites backups restore shop ${newest} --no-files --wait`);
+  const [newest] = /^\d{4}-\S+/m.exec(await cluster.cli('backups list shop')) ?? [];
+  await cluster.cli(`backups restore shop ${newest} --no-files --wait`);
   expectEqual(await cluster.query('shop', 'CHECKSUM TABLE entry'), checksum, 'the restored table');
 }
 
