@@ -26,8 +26,8 @@ const layers = [
   'accounts',
   'site-imports',
   'high-availability',
-  'sites/backups',
-  'recovery',
+  'backups',
+  'node-recovery',
   'monitoring',
   'administration',
 ];
@@ -137,12 +137,14 @@ module.exports = {
       from: {
         path: '^apps/manager/',
         pathNot: [
-          '^apps/manager/src/(installation|setup|backup|recover|doctor)/',
+          '^apps/manager/src/(installation|setup|manager-backup|cluster-recovery|doctor)/',
           '^apps/manager/src/main\\.ts$',
           '\\.spec\\.ts$',
         ],
       },
-      to: { path: '^(libs/installation|apps/manager/src/(installation|setup|backup|recover|doctor))/' },
+      to: {
+        path: '^(libs/installation|apps/manager/src/(installation|setup|manager-backup|cluster-recovery|doctor))/',
+      },
     },
     {
       name: 'agent-stays-lean',

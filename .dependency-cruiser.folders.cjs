@@ -3,12 +3,6 @@
  */
 const { options } = require('./.dependency-cruiser.cjs');
 
-/**
- * Site backups import features that build on sites, which would count as a cycle of `sites`. They are a layer of their
- * own, so the order of layers already keeps them out of any cycle.
- */
-const siteBackups = '^apps/manager/src/sites/backups/';
-
 module.exports = {
   forbidden: [
     {
@@ -22,6 +16,6 @@ module.exports = {
   ],
   options: {
     ...options,
-    exclude: { path: [...options.exclude.path, '\\.spec\\.tsx?$', '(?<!^libs)/testing/', siteBackups] },
+    exclude: { path: [...options.exclude.path, '\\.spec\\.tsx?$', '(?<!^libs)/testing/'] },
   },
 };

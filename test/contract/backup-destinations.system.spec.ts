@@ -8,12 +8,12 @@ import type { BackupCredentials, BackupLocation, DestinationTest, RecoveryKit } 
 import { ResticProgram } from '#libs/host';
 import { freePort } from '#libs/testing';
 import { createEd25519Key } from '#libs/uploads';
-import { renewCredentials } from '../../apps/manager/src/backup/repository/renew-credentials.js';
-import { deriveNextCredentials } from '../../apps/manager/src/fleet/backups/next-credentials.js';
+import { renewCredentials } from '../../apps/manager/src/manager-backup/repository/renew-credentials.js';
+import { deriveNextCredentials } from '../../apps/manager/src/backups/model/next-credentials.js';
 import { systemClock } from '../../apps/node-agent/src/shared/clock.js';
-import { changeCredentials } from '../../apps/node-agent/src/sites/backups/destination/change-credentials.js';
-import { testDestination } from '../../apps/node-agent/src/sites/backups/destination/test-destination.js';
-import { Restic } from '../../apps/node-agent/src/sites/backups/restic.js';
+import { changeCredentials } from '../../apps/node-agent/src/backups/destination/change-credentials.js';
+import { testDestination } from '../../apps/node-agent/src/backups/destination/test-destination.js';
+import { Restic } from '../../apps/node-agent/src/backups/restic.js';
 import { BackupRig, run } from '../../apps/node-agent/src/testing/backup-rig.js';
 import { S3_LOGIN, S3_READER_LOGIN, type S3Server, startS3Server } from '../shared/s3-server.js';
 import { startSftpServer } from '../shared/servers/sftp-server.js';

@@ -8,14 +8,14 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { readManagerConfig } from '#libs/config';
 import { findUser } from '#libs/host';
 import { EmbeddedPostgres } from '#libs/testing';
-import { endUnfinishedWork } from '../../apps/manager/src/recover/database/end-work.js';
+import { endUnfinishedWork } from '../../apps/manager/src/cluster-recovery/database/end-work.js';
 import { DatabaseServiceEntity } from '../../apps/manager/src/databases/model/database-service.entity.js';
 import { readLeftOutIds } from '../../apps/manager/src/fleet/rehearsal/left-out.js';
 import { MailServiceEntity } from '../../apps/manager/src/mail/model/mail-service.entity.js';
 import { readHostingConditions } from '../../apps/manager/src/monitoring/health/hosting-conditions.js';
 import { dataSourceOptions } from '../../apps/manager/src/platform/database/data-source-options.js';
-import { readRecoveries } from '../../apps/manager/src/recovery/model/recovery.js';
-import { readParts } from '../../apps/manager/src/recovery/read-parts.js';
+import { readRecoveries } from '../../apps/manager/src/node-recovery/model/recovery.js';
+import { readParts } from '../../apps/manager/src/node-recovery/read-parts.js';
 import { StoreEntity } from '../../apps/manager/src/storage/model/store.entity.js';
 
 let directory: string;

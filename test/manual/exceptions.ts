@@ -76,7 +76,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     pattern: /^disaster-recovery\.md: (apt install|directorate-manager recover) /,
     count: 3,
     needs: 'systemd and apt',
-    runBy: 'whole-cluster/recovery/steps.ts',
+    runBy: 'whole-cluster/cluster-recovery/steps.ts',
   },
   {
     pattern: /^installation\.md: /,

@@ -1,5 +1,4 @@
 import { Command, Help, Option } from 'commander';
-import type { Environment } from '#libs/config';
 import { addAccounts } from './commands/accounts/accounts.js';
 import { addPlans } from './commands/accounts/plans.js';
 import { addAddressProviders } from './commands/load-balancing/address-providers.js';
@@ -36,7 +35,7 @@ import { addFiles } from './commands/sites/files/files.js';
 import { addDns } from './commands/dns/dns.js';
 import { addFormerPlaces } from './commands/former-places.js';
 import { addMail } from './commands/mail/mail.js';
-import { addBackups } from './commands/sites/backups/cluster-backups.js';
+import { addBackups } from './commands/backups/cluster-backups.js';
 import { addSites } from './commands/sites/sites.js';
 import { addSms } from './commands/sms/sms.js';
 import { addRedundancyGroups } from './commands/redundancy/groups.js';
@@ -53,21 +52,10 @@ import { addWebhooks } from './commands/monitoring/webhooks.js';
 import { EXIT_MEANINGS } from './exit-codes.js';
 import { addFormerNames, hideFormerName } from './former-names.js';
 import { renderExamples } from './help/find-examples.js';
-import { FORMATS, type Streams } from './output/printer.js';
-import type { Prompt } from './prompt.js';
-import { Session, type GlobalOptions } from './session.js';
+import { FORMATS } from './output/printer.js';
+import { Session, type CliWorld, type GlobalOptions, type SessionOf } from './session.js';
 import { addVerbAliases } from './verbs.js';
 import { VERSION } from './version.js';
-
-/** Creates the session for the running command from its own and the global options. */
-export type SessionOf = (command: Command) => Session;
-
-export interface CliWorld {
-  readonly environment: Environment;
-  readonly streams: Streams;
-  readonly prompt: Prompt;
-  readonly sleep: (ms: number) => Promise<void>;
-}
 
 const HELP_FOOTER = `
 Exit status:

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import type { Command } from 'commander';
 import { createApiClient, unwrap, type ApiClient, type Schemas } from '#libs/api-client';
 import { readCliConfig, type CliConfig, type Environment } from '#libs/config';
 import { DomainError, messageOf } from '#libs/errors';
@@ -6,6 +7,7 @@ import { showCurl } from './curl.js';
 import { UsageError } from './exit-codes.js';
 import { followOperation } from './follow.js';
 import { Printer, type Format, type Streams } from './output/printer.js';
+import type { Prompt } from './prompt.js';
 import { VERSION } from './version.js';
 
 /** The options that every command accepts. */
@@ -16,6 +18,16 @@ export interface GlobalOptions {
   readonly caFile?: string;
   /** Print requests as curl commands, and do not send those that would change something. */
   readonly curl?: boolean;
+}
+
+/** Creates the session for the running command from its own and the global options. */
+export type SessionOf = (command: Command) => Session;
+
+export interface CliWorld {
+  readonly environment: Environment;
+  readonly streams: Streams;
+  readonly prompt: Prompt;
+  readonly sleep: (ms: number) => Promise<void>;
 }
 
 type Operation = Schemas['OperationView'];

@@ -41,7 +41,7 @@ import { AccountImportsModule } from './site-imports/accounts/account-imports.mo
 import { CpanelImportsModule } from './site-imports/cpanel/cpanel-imports.module.js';
 import { FileImportsModule } from './site-imports/files/file-imports.module.js';
 import { MailImportsModule } from './site-imports/mail/mail-imports.module.js';
-import { SiteBackupsModule } from './sites/backups/site-backups.module.js';
+import { SiteBackupsModule } from './backups/site-backups.module.js';
 import { SiteAutomationModule } from './site-automation.module.js';
 import { SiteProofsModule } from './sites/proofs/site-proofs.module.js';
 import { SitesModule } from './sites/sites.module.js';
@@ -53,7 +53,7 @@ import { WordpressModule } from './sites/wordpress/wordpress.module.js';
 import { SmsJournalModule } from './sms/journal/sms-journal.module.js';
 import { SmsModule } from './sms/sms.module.js';
 import { StorageModule } from './storage/storage.module.js';
-import { RecoveryModule } from './recovery/recovery.module.js';
+import { RecoveryModule } from './node-recovery/recovery.module.js';
 
 @Module({})
 export class AppModule {

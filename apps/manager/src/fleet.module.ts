@@ -1,7 +1,6 @@
 import { Module } from '@nestjs/common';
 import { AlarmsApiModule } from './monitoring/alarms/alarms-api.module.js';
 import { CommandsModule } from './monitoring/commands/commands.module.js';
-import { BackupsModule } from './fleet/backups/backups.module.js';
 import { EventsModule } from './records/events/events.module.js';
 import { FollowUpsModule } from './fleet/follow-ups/follow-ups.module.js';
 import { NotificationModule } from './monitoring/notification/notification.module.js';
@@ -19,7 +18,6 @@ import { HealthSummaryModule } from './monitoring/summary/summary.module.js';
 /** Everything about the nodes: their records, the configuration documents that they are sent, and their reports. */
 @Module({
   imports: [
-    BackupsModule,
     ObservationsModule,
     CommandsModule,
     EventsModule,

@@ -71,15 +71,15 @@ async function main(verb: string | undefined, args: readonly string[]): Promise<
       return runDiagnosis(args);
     }
     case 'backup': {
-      const { runBackup } = await import('./backup/run-backup.js');
+      const { runBackup } = await import('./manager-backup/run-backup.js');
       return runBackup(args);
     }
     case 'restore': {
-      const { runRestore } = await import('./backup/run-backup.js');
+      const { runRestore } = await import('./manager-backup/run-backup.js');
       return runRestore(args);
     }
     case 'recover': {
-      const { runRecover } = await import('./recover/run-recover.js');
+      const { runRecover } = await import('./cluster-recovery/run-recover.js');
       return runRecover(args);
     }
     case 'version':
@@ -121,7 +121,7 @@ async function makeReady(args: readonly string[]): Promise<number> {
 /** Backs up the previous release's data before migrations change its tables. */
 async function backUpFirst(): Promise<void> {
   const [{ backUpBeforeUpgrade }, { installedSite }] = await Promise.all([
-    import('./backup/before-upgrade.js'),
+    import('./manager-backup/before-upgrade.js'),
     import('./installation/site.js'),
   ]);
   const written = await backUpBeforeUpgrade(installedSite(), ownConfig());

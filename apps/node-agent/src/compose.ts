@@ -39,7 +39,7 @@ import { Listeners } from './shared/listeners.js';
 import { NodeShutdown } from './shutdown/node-shutdown.js';
 import { shutdownStages } from './shutdown/shutdown-stages.js';
 import { siteImportsFeature } from './site-imports/site-imports.feature.js';
-import { backupsFeature } from './sites/backups/backups.feature.js';
+import { backupsFeature } from './backups/backups.feature.js';
 import { cronFeature } from './sites/cron/cron.feature.js';
 import { filesFeature } from './sites/files/files.feature.js';
 import { siteLogsFeature } from './sites/logs/site-logs.feature.js';
@@ -52,7 +52,7 @@ import { wordpressFeature } from './sites/wordpress/wordpress.feature.js';
 import { hostMonitorsFeature } from './sms/host-monitors.feature.js';
 import { smsFeature } from './sms/sms.feature.js';
 import { storageFeature } from './storage/storage.feature.js';
-import { recoveryFeature } from './recovery/recovery.feature.js';
+import { recoveryFeature } from './node-recovery/recovery.feature.js';
 import { webToolsFeature } from './web-tools/web-tools.feature.js';
 
 /** The gateway's bundle is next to the agent's, both in the package and in a build. */

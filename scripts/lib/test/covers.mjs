@@ -19,8 +19,11 @@ export const E2E_COVERS = {
   'test/e2e/databases': manager('site-imports/cpanel', 'sites/wordpress'),
   'test/e2e/high-availability': manager('redundancy', 'setup'),
   'test/e2e/mail': manager('site-imports/mail'),
-  'test/e2e/releases': ['test/releases', 'scripts/lib/release', ...manager('backup'), ...cli('apply')],
-  'test/e2e/setup': [...manager('setup', 'backup', 'recover', 'doctor', 'installation'), 'libs/installation'],
+  'test/e2e/releases': ['test/releases', 'scripts/lib/release', ...manager('manager-backup'), ...cli('apply')],
+  'test/e2e/setup': [
+    ...manager('setup', 'manager-backup', 'cluster-recovery', 'doctor', 'installation'),
+    'libs/installation',
+  ],
   'test/e2e/sites/hosting.e2e-spec.ts': manager('site-imports/files', 'storage'),
   'test/e2e/sites/hosting-cli.e2e-spec.ts': cli('commands/site-imports', 'commands/storage'),
   'test/e2e/sites/php': [...manager('sites/htaccess', 'mail/relays'), ...cli('commands/sites/htaccess')],

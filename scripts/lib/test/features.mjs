@@ -25,7 +25,6 @@ export const FEATURES = {
   'sites/logs': [],
   'sites/proxies': [],
   'sites/wordpress': [],
-  'sites/backups': [],
   https: ['libs/acme'],
   dns: ['libs/dns'],
   mail: ['libs/mail'],
@@ -36,7 +35,8 @@ export const FEATURES = {
   sms: ['apps/sms-gateway', 'libs/smpp', 'libs/sms', 'libs/sms-peer'],
   redundancy: ['libs/etcd', 'libs/redundancy'],
   'high-availability': [],
-  recovery: [],
+  backups: [],
+  'node-recovery': [],
   monitoring: ['libs/notify'],
   administration: [],
 };
@@ -47,7 +47,17 @@ export const FEATURES = {
  * @type {Record<string, string[]>}
  */
 export const INFRASTRUCTURE = {
-  'apps/manager/src': ['platform', 'records', 'fleet', 'init', 'setup', 'backup', 'recover', 'doctor', 'installation'],
+  'apps/manager/src': [
+    'platform',
+    'records',
+    'fleet',
+    'init',
+    'setup',
+    'manager-backup',
+    'cluster-recovery',
+    'doctor',
+    'installation',
+  ],
   'apps/node-agent/src': [
     'cli',
     'commands',

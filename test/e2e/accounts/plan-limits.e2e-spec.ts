@@ -4,7 +4,7 @@ import { findAccount, findPlan } from '../../../apps/manager/src/accounts/model/
 import { findPlanExcess } from '../../../apps/manager/src/accounts/model/plan-excess.js';
 import { SYSTEM_ACTOR } from '../../../apps/manager/src/platform/actor/system-actor.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
-import { FormerObjects } from '../../../apps/manager/src/sites/backups/former-objects.js';
+import { FormerObjects } from '../../../apps/manager/src/backups/former-objects.js';
 import { orderAccount } from '../harness/accounts.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import type { TestCluster } from '../harness/cluster.js';

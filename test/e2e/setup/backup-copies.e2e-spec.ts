@@ -7,10 +7,10 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readManagerConfig } from '#libs/config';
 import { SpawnRunner } from '#libs/host';
 import { freePort } from '#libs/testing';
-import { copyBackup } from '../../../apps/manager/src/backup/copies/copy-backup.js';
+import { copyBackup } from '../../../apps/manager/src/manager-backup/copies/copy-backup.js';
 import { systemClock } from '../../../apps/node-agent/src/shared/clock.js';
-import { Restic } from '../../../apps/node-agent/src/sites/backups/restic.js';
-import { readBackupRecord } from '../../../apps/manager/src/fleet/backups/backup-directory.js';
+import { Restic } from '../../../apps/node-agent/src/backups/restic.js';
+import { readBackupRecord } from '../../../apps/manager/src/backups/model/backup-directory.js';
 import type { Site } from '../../../apps/manager/src/installation/site.js';
 import { type SftpServer, startSftpServer } from '../../shared/servers/sftp-server.js';
 

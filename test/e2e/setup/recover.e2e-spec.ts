@@ -8,12 +8,12 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import { unwrap } from '#libs/api-client';
 import { MANAGER_BACKUP_FILE, MANAGER_REPOSITORY, type RecoveryKit } from '#libs/contracts';
 import { ownerOf, parseSettings, ResticProgram } from '#libs/installation';
-import { backUp } from '../../../apps/manager/src/backup/back-up.js';
-import { setUpQuietly } from '../../../apps/manager/src/recover/empty-host.js';
-import { parseRecoverOptions } from '../../../apps/manager/src/recover/options.js';
-import { recoverManager, type Recovery } from '../../../apps/manager/src/recover/recover-manager.js';
-import { recover } from '../../../apps/manager/src/recover/recover.js';
-import { restore } from '../../../apps/manager/src/backup/restore/restore.js';
+import { backUp } from '../../../apps/manager/src/manager-backup/back-up.js';
+import { setUpQuietly } from '../../../apps/manager/src/cluster-recovery/empty-host.js';
+import { parseRecoverOptions } from '../../../apps/manager/src/cluster-recovery/options.js';
+import { recoverManager, type Recovery } from '../../../apps/manager/src/cluster-recovery/recover-manager.js';
+import { recover } from '../../../apps/manager/src/cluster-recovery/recover.js';
+import { restore } from '../../../apps/manager/src/manager-backup/restore/restore.js';
 import { withDatabase } from '../../../apps/manager/src/installation/database.js';
 import { refuseUnadaptedBackup, writeRecoveryRecord } from '../../../apps/manager/src/installation/recovery-record.js';
 import { siteConfig } from '../../../apps/manager/src/installation/site.js';

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { Clock } from '../../../apps/manager/src/platform/config/clock.js';
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
-import { readItems } from '../../../apps/manager/src/recovery/read-parts.js';
+import { readItems } from '../../../apps/manager/src/node-recovery/read-parts.js';
 import { problemOf } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
 import { addOwnedSite, type OwnedSite, requireAccepted } from '../harness/hosting-provider.js';

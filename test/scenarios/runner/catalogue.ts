@@ -1,5 +1,5 @@
 import { selectByName } from '../../units/runner.js';
-import { backupDamage } from '../sites/backups/backup-damage.js';
+import { backupDamage } from '../backups/backup-damage.js';
 import { cronJobs } from '../sites/cron/cron-suite.js';
 import { demonstrations } from '../demonstration/demonstration-suite.js';
 import { directorLoop } from '../load-balancing/failover/director-loop.js';

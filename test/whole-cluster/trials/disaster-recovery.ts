@@ -1,10 +1,10 @@
 import { expect } from '../../../lab/src/checks/expect.js';
 import { installServer } from '../cluster/install.js';
 import { MAILBOX, RECOVERY, VIRTUAL_IP } from '../cluster/layout.js';
-import { addCustomers } from '../recovery/customers.js';
-import { viewFromOutside } from '../recovery/outside-view.js';
-import { pairAgain, recover, rehearse } from '../recovery/steps.js';
-import { enableBackups, KIT_FILE } from '../recovery/storage.js';
+import { addCustomers } from '../cluster-recovery/customers.js';
+import { viewFromOutside } from '../cluster-recovery/outside-view.js';
+import { pairAgain, recover, rehearse } from '../cluster-recovery/steps.js';
+import { enableBackups, KIT_FILE } from '../cluster-recovery/storage.js';
 import type { Trial } from './experiment.js';
 import { until } from '../cluster/cluster.js';
 

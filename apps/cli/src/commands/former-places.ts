@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { SessionOf } from '../cli.js';
+import type { SessionOf } from '../session.js';
 import type { Prompt } from '../prompt.js';
 import { addDatabaseServiceVerbs } from './databases/database-services.js';
 import { addDatabaseUserVerbs, addDatabaseVerbs } from './databases/databases.js';
@@ -7,7 +7,7 @@ import { addDnsServiceVerbs, addZoneVerbs } from './dns/dns.js';
 import { addMailRelayVerbs } from './mail/mail-relays.js';
 import { addMailServiceVerbs, addQueueVerbs } from './mail/mail-services.js';
 import { addForwarderVerbs, addMailboxVerbs, addMailDomainVerbs } from './mail/mail.js';
-import { addScheduleVerbs, addSiteBackupVerbs } from './sites/backups/site-backups.js';
+import { addScheduleVerbs, addSiteBackupVerbs } from './backups/site-backups.js';
 
 type AddVerbs = (noun: Command, sessionOf: SessionOf, prompt: Prompt) => void;
 

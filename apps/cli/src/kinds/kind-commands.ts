@@ -2,13 +2,12 @@ import type { Command } from 'commander';
 import type { NamedObject } from '#libs/api-client';
 import { type ListedKind, withArticle } from '#libs/kinds';
 import { asControlledChange, reportChange, type ControlledOptions } from '../change.js';
-import type { SessionOf } from '../cli.js';
 import { forEachOf } from '../each.js';
 import { UsageError } from '../exit-codes.js';
 import type { ListOptions } from '../lookup.js';
 import { asList } from '../options.js';
 import type { Column } from '../output/table.js';
-import type { Session } from '../session.js';
+import type { Session, SessionOf } from '../session.js';
 import { KindRequests } from './kind-requests.js';
 import type { SpecFlags } from './spec-flags.js';
 

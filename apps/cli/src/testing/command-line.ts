@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
-import { buildCli, type CliWorld } from '../cli.js';
+import { buildCli } from '../cli.js';
+import type { CliWorld } from '../session.js';
 import { run } from '../run.js';
 
 /** An environment without a terminal or a manager, for specs that only inspect the commands. */

@@ -1,6 +1,6 @@
 import { type ManagerConfig, readManagerConfig, withPairDatabase } from '#libs/config';
 import { type Finding, findingText, ownerOf } from '#libs/installation';
-import { backUpBeforeUpgrade } from '../backup/before-upgrade.js';
+import { backUpBeforeUpgrade } from '../manager-backup/before-upgrade.js';
 import { type Site, storedSettings } from '../installation/site.js';
 import type { SetupWishes } from './answers.js';
 import { showFirewall, turnFirewallOn } from './close-server.js';

@@ -11,7 +11,7 @@ import { objectName } from '../platform/actor/granted-object.js';
 import { Clock } from '../platform/config/clock.js';
 import { Transactor } from '../platform/database/transactor.js';
 import { SecretCipher } from '../platform/secrets/secret-cipher.js';
-import { assertSitesAreRecovered } from '../recovery/model/recovery.js';
+import { assertSitesAreRecovered } from '../node-recovery/model/recovery.js';
 import { readOwningSites } from '../sites/objects/owning-site.js';
 import { WebToolConditions } from './web-tool-conditions.js';
 import { deriveToolKey } from './web-tool-sections.js';

@@ -9,8 +9,8 @@ import { DocumentStore } from '../machine-state/document.store.js';
 import { systemClock } from '../shared/clock.js';
 import { Log } from '../shared/log.js';
 import { StateDirectory } from '../shared/state-directory.js';
-import { composeBackups, findDestination } from '../sites/backups/compose-backups.js';
-import type { BackupConsent, BackupOptions } from '../sites/backups/nightly-backups.js';
+import { composeBackups, findDestination } from '../backups/compose-backups.js';
+import type { BackupConsent, BackupOptions } from '../backups/nightly-backups.js';
 import { documentOf } from './machine-rig.js';
 
 export const run = (program: string, args: readonly string[]): Promise<CommandResult> =>

@@ -103,7 +103,7 @@ const hosting = [
   ),
   page(
     '/backups',
-    lazyPage(() => import('../pages/sites/backups/cluster/backups.js'), 'BackupsPage'),
+    lazyPage(() => import('../pages/backups/cluster/backups.js'), 'BackupsPage'),
   ),
   page(
     '/backups/sites',
@@ -111,11 +111,11 @@ const hosting = [
   ),
   page(
     '/backups/manager',
-    lazyPage(() => import('../pages/sites/backups/cluster/manager-backups.js'), 'ManagerBackupsPage'),
+    lazyPage(() => import('../pages/backups/cluster/manager-backups.js'), 'ManagerBackupsPage'),
   ),
   page(
     '/backups/schedule',
-    lazyPage(() => import('../pages/sites/backups/cluster/schedule.js'), 'BackupSchedulePage'),
+    lazyPage(() => import('../pages/backups/cluster/schedule.js'), 'BackupSchedulePage'),
   ),
   page(
     '/databases',

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { EXIT, OperationFailed } from '../../exit-codes.js';
 import { listAll, type ListOptions } from '../../lookup.js';
 import { asList } from '../../options.js';

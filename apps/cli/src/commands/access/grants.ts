@@ -1,11 +1,10 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asChange, changeQuery, reportSaved, type ChangeOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { commaList } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { siteOf } from '../sites/lookup/find-site.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 import { serviceOf } from '../load-balancing/find-service.js';

@@ -3,9 +3,8 @@ import { resolve } from 'node:path';
 import { ApiProblem, unwrap, type Schemas } from '#libs/api-client';
 import { writeCliConfig } from '#libs/config';
 import { EXIT, OperationFailed, UsageError } from '../../exit-codes.js';
-import type { SessionOf } from '../../cli.js';
 import type { Prompt } from '../../prompt.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 
 interface LoginOptions {
   readonly user: string;

@@ -1,13 +1,12 @@
 import { type Command, Option } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asChange, changeQuery, idempotent, reportStoredChange, type ChangeOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import { forEachOf } from '../../each.js';
 import { asList, commaList, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 
 const COLUMNS: readonly Column<Schemas['TokenView']>[] = [
   { heading: 'NAME', cell: ({ name }) => name },

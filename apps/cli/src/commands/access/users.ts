@@ -8,7 +8,7 @@ import {
   reportStoredChange,
   type ChangeOptions,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { listAll, type ListOptions } from '../../lookup.js';
 import { forEachOf } from '../../each.js';
 import { asList } from '../../options.js';

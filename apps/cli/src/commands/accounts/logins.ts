@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { unwrap } from '#libs/api-client';
 import { asChange, type ChangeOptions, changeQuery, idempotent, reportStoredChange } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import type { Prompt } from '../../prompt.js';
 import { accountsOf } from './find-account.js';
 

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { kindOf } from '#libs/kinds';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { fieldColumns } from '../../kinds/field-columns.js';
 import { fieldFlags } from '../../kinds/field-flags.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';

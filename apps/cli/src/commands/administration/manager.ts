@@ -9,9 +9,8 @@ import {
   reportStoredChange,
   type ChangeOptions,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { OperationFailed } from '../../exit-codes.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { readText } from '../../text-file.js';
 
 interface UpdateOptions extends ChangeOptions {

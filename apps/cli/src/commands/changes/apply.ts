@@ -1,6 +1,5 @@
 import type { Command } from 'commander';
 import { asControlledChange, describeOutcome, secondsOf, type ControlledOptions } from '../../change.js';
-import type { CliWorld, SessionOf } from '../../cli.js';
 import { EXIT, OperationFailed, UsageError } from '../../exit-codes.js';
 import { readDocuments, type SourceDocument } from '../../apply/document.js';
 import { APPLY_KINDS } from '../../apply/kinds/index.js';
@@ -12,7 +11,7 @@ import { renderPreview } from '../../apply/render.js';
 import { documentsOf } from '../../apply/export.js';
 import { readSources } from '../../apply/sources.js';
 import { commaList, many } from '../../options.js';
-import type { Session } from '../../session.js';
+import type { Session, CliWorld, SessionOf } from '../../session.js';
 
 interface ApplyOptions extends ControlledOptions {
   readonly filename: string[];

@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { KIND_TYPES } from '#libs/kinds';
 import { asControlledChange, controlledQuery, idempotent, reportChange, type ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { UsageError } from '../../exit-codes.js';
 import { listAll } from '../../lookup.js';
 import { wholeNumber } from '../../options.js';

@@ -1,12 +1,11 @@
 import type { Command } from 'commander';
 import type { Schemas } from '#libs/api-client';
 import { secondsOf } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { inCliWords } from '../../cli-words.js';
 import { listAll, type ListOptions } from '../../lookup.js';
 import { asList } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 
 const COLUMNS: readonly Column<Schemas['OperationView']>[] = [
   { heading: 'ID', cell: ({ id }) => id },

@@ -8,7 +8,7 @@ import {
   reportChange,
   type ControlledOptions,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { listAll } from '../../lookup.js';
 import { wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';

@@ -3,7 +3,7 @@ import type { Schemas } from '#libs/api-client';
 import { DATABASE_PORT } from '#libs/contracts';
 import { kindOf } from '#libs/kinds';
 import type { ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { UsageError } from '../../exit-codes.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
 import type { FlagInput } from '../../kinds/spec-flags.js';

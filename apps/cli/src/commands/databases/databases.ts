@@ -10,14 +10,13 @@ import {
   type ChangeOptions,
   type ControlledOptions,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { fieldColumns, STATUS_COLUMNS } from '../../kinds/field-columns.js';
 import { fieldFlags } from '../../kinds/field-flags.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
 import { sizeText } from '../../output/sizes.js';
 import type { Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { addOpenDatabase } from '../web-tools/web-tools.js';
 import { addDatabaseServiceVerbs } from './database-services.js';
 import { addDumps } from './dumps.js';

@@ -4,12 +4,11 @@ import type { Command } from 'commander';
 import { unwrap } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import { type ChangeAnswer, type ChangeOptions, idempotent, reportChange, WAIT_OPTION } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { KindRequests } from '../../kinds/kind-requests.js';
 import { safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import {
   downloadFile,
   isLocalPath,

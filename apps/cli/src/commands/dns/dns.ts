@@ -4,7 +4,6 @@ import { DnsFault, isSameRecord, readType, readTypedName, readTypedRecord, toRel
 import { DomainError } from '#libs/errors';
 import { kindOf } from '#libs/kinds';
 import { asControlledChange, type ControlledOptions, reportChange } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { OperationFailed, UsageError } from '../../exit-codes.js';
 import { fieldColumns } from '../../kinds/field-columns.js';
 import { fieldFlags } from '../../kinds/field-flags.js';
@@ -14,7 +13,7 @@ import type { SpecFlags } from '../../kinds/spec-flags.js';
 import { duration } from '../../options.js';
 import { type Column, safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { readText } from '../../text-file.js';
 
 type Zone = Schemas['DnsZoneView'];

@@ -1,9 +1,8 @@
 import type { Command } from 'commander';
 import { type Schemas, unwrap } from '#libs/api-client';
 import { type ChangeOptions, changeQuery, idempotent } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { commaList, duration, omitUnset, wholeNumber } from '../../options.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { readText } from '../../text-file.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 import { printHaPlan, reportHaRun } from './ha-progress.js';

@@ -2,14 +2,13 @@ import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import { type ControlledOptions, idempotent } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { fieldColumns } from '../../kinds/field-columns.js';
 import { fieldFlags } from '../../kinds/field-flags.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
 import { listAll } from '../../lookup.js';
 import { type Column, safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { siteOf, sitesPage } from '../sites/lookup/find-site.js';
 import { addToolStatus } from '../web-tools/web-tools.js';
 

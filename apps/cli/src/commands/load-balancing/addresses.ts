@@ -1,13 +1,12 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asControlledChange, controlledQuery, idempotent, reportChange, type ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { forEachOf } from '../../each.js';
 import { UsageError } from '../../exit-codes.js';
 import { asList, wholeNumber } from '../../options.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 
 const COLUMNS: readonly Column<Schemas['AddressView']>[] = [
   { heading: 'ADDRESS', cell: ({ spec }) => `${spec.address}/${spec.prefixLength}` },

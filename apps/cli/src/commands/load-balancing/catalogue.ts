@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import type { Column } from '../../output/table.js';
 
 const SCHEDULERS: readonly Column<Schemas['SchedulerView']>[] = [

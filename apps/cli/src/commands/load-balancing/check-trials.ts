@@ -1,11 +1,10 @@
 import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { idempotent } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { EXIT, OperationFailed, UsageError } from '../../exit-codes.js';
 import { commaList, wholeNumber } from '../../options.js';
 import { safeText, type Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 import { asServiceSettings, nameOfService, serviceSettings, type ServiceOptions } from './service-options.js';
 

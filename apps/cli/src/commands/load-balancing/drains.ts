@@ -1,13 +1,12 @@
 import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asChange, controlledQuery, idempotent, reportChange, type ChangeOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { isDrained } from '../../drained.js';
 import { UsageError } from '../../exit-codes.js';
 import { listAll } from '../../lookup.js';
 import { commaList, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 import { serverOf } from './find-server.js';
 import { serviceOf } from './find-service.js';

@@ -10,12 +10,11 @@ import {
   reportStoredChange,
   type ChangeOptions,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import { asList, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { readText } from '../../text-file.js';
 import { includedFiles } from './included-files.js';
 

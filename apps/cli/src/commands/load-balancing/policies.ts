@@ -1,12 +1,11 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asControlledChange, controlledQuery, idempotent, reportChange, type ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import { forEachOf } from '../../each.js';
 import { asList } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { asServiceSettings, serviceSettings, type ServiceOptions } from './service-options.js';
 
 type Policy = Schemas['PolicyView'];

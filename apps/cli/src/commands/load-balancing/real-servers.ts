@@ -9,12 +9,11 @@ import {
   reportChange,
   type ControlledOptions,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { waitUntilEmpty } from '../../drained.js';
 import { forEachOf } from '../../each.js';
 import { byState, type StateOption, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { asDrainFirst, assertNoDrainOptions, drainThenDelete, type DrainFirstOptions } from './drain-first.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 import { endpointOf, serverOf } from './find-server.js';

@@ -2,10 +2,9 @@ import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { DomainError } from '#libs/errors';
 import { idempotent, secondsOf, reportChange, WAIT_OPTION, type ChangeOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { serviceOf } from './find-service.js';
 
 const PROBE_SECONDS = 60;

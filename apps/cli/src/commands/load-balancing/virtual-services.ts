@@ -1,12 +1,11 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asControlledChange, controlledQuery, idempotent, reportChange, type ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { forEachOf } from '../../each.js';
 import { listAll, type ListOptions } from '../../lookup.js';
 import { asList, byState, commaList, type StateOption } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { addCheckTrials } from './check-trials.js';
 import { asDrainFirst, assertNoDrainOptions, drainThenDelete, type DrainFirstOptions } from './drain-first.js';
 import { addServiceDiagnostics } from './service-diagnostics.js';

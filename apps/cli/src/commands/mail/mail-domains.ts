@@ -2,9 +2,8 @@ import type { Command } from 'commander';
 import { type Schemas, unwrap } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import { changeQuery, idempotent, reportChange } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { KindRequests } from '../../kinds/kind-requests.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { asRollover, RECORD_COLUMNS, reportFindings, type RolloverOptions, toRollover } from './delivery.js';
 
 type Domain = Schemas['MailDomainView'];

@@ -3,7 +3,6 @@ import { type Schemas, unwrap } from '#libs/api-client';
 import { DomainError } from '#libs/errors';
 import { kindOf } from '#libs/kinds';
 import { changeQuery, idempotent, reportChange } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { fieldColumns, STATUS_COLUMNS } from '../../kinds/field-columns.js';
 import { fieldFlags } from '../../kinds/field-flags.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
@@ -11,7 +10,7 @@ import { KindRequests } from '../../kinds/kind-requests.js';
 import { sizeText } from '../../output/sizes.js';
 import { type Column, safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { asRollover, RECORD_COLUMNS, reportFindings, type RolloverOptions, toRollover } from './delivery.js';
 
 type Service = Schemas['MailServiceView'];

@@ -2,7 +2,7 @@ import { type Command, Option } from 'commander';
 import { type Schemas, unwrap } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import { idempotent } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { UsageError } from '../../exit-codes.js';
 import { many, omitUnset, wholeNumber } from '../../options.js';
 import { sizeText } from '../../output/sizes.js';

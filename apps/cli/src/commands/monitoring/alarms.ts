@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { idempotent } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { listAll } from '../../lookup.js';
 import { renderFields, safeText, type Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';

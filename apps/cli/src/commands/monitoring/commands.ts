@@ -1,7 +1,7 @@
 import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { reportDone, asChange, changeQuery, idempotent, reportChange, type ChangeOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { listAll, type ListOptions } from '../../lookup.js';
 import { asList } from '../../options.js';
 import { renderFields, type Column } from '../../output/table.js';

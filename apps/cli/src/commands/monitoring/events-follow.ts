@@ -1,11 +1,10 @@
 import { Option, type Command } from 'commander';
 import { ApiProblem, unwrap, type Schemas } from '#libs/api-client';
 import { DomainError, messageOf } from '#libs/errors';
-import type { SessionOf } from '../../cli.js';
 import { followMessages, type StreamMessage } from '../../event-stream.js';
 import { wholeNumber } from '../../options.js';
 import { safeText } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 
 interface FollowOptions {
   readonly since?: string;

@@ -1,11 +1,10 @@
 import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { listAll } from '../../lookup.js';
 import { wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { addEventsFollow } from './events-follow.js';
 
 type Event = Schemas['EventView'];

@@ -1,7 +1,7 @@
 import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asChange, changeQuery, idempotent, reportSaved, type ChangeOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { UsageError } from '../../exit-codes.js';
 import { commaList } from '../../options.js';
 import type { Column } from '../../output/table.js';

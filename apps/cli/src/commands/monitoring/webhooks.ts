@@ -8,13 +8,12 @@ import {
   reportStoredChange,
   type ChangeOptions,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { OperationFailed, UsageError } from '../../exit-codes.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import { forEachOf } from '../../each.js';
 import { asList, commaList, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 
 type Delivery = Schemas['DeliveryView'];
 

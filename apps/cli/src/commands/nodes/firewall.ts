@@ -3,14 +3,13 @@ import { type Schemas, unwrap } from '#libs/api-client';
 import { DomainError } from '#libs/errors';
 import { kindOf } from '#libs/kinds';
 import { asControlledChange, type ControlledOptions, idempotent, reportChange } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { fieldColumns } from '../../kinds/field-columns.js';
 import { fieldFlags } from '../../kinds/field-flags.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
 import { KindRequests } from '../../kinds/kind-requests.js';
 import type { Prompt } from '../../prompt.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { describeCheck, describeStatus } from './firewall-texts.js';
 
 const [kind, ruleKind] = [kindOf('firewall'), kindOf('firewall-rule')];

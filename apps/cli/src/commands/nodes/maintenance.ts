@@ -9,7 +9,7 @@ import {
   reportSaved,
   type ChangeOptions,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { duration } from '../../options.js';
 import type { Column } from '../../output/table.js';
 import { confirmOf, nodeIdOf } from './nodes.js';

@@ -1,10 +1,9 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asChange, idempotent } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { many, wholeNumber } from '../../options.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 
 interface UpdateOptions {
   readonly addAddress?: string[];

@@ -11,17 +11,16 @@ import {
   WAIT_OPTION,
   type ChangeOptions,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { EXIT, OperationFailed, UsageError } from '../../exit-codes.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import { asList, byState, commaList, type StateOption, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { sizeText } from '../../output/sizes.js';
 import { addJoinRequests } from './join-requests.js';
 import { addNodeNetwork } from './network.js';
 import { readText } from '../../text-file.js';
-import { addRecoverNode } from '../recovery/recover-node.js';
+import { addRecoverNode } from '../node-recovery/recover-node.js';
 
 const COLUMNS: readonly Column<Schemas['NodeView']>[] = [
   { heading: 'NAME', cell: ({ name }) => name },

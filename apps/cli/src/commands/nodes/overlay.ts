@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { unwrap } from '#libs/api-client';
 import { asChange, changeQuery, reportChange, type ChangeOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 
 /** Adds `overlay show | enable | disable`. */
 export function addOverlay(program: Command, sessionOf: SessionOf): void {

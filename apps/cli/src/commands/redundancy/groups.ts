@@ -9,14 +9,13 @@ import {
   type ChangeAnswer,
   type ControlledOptions,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { forEachOf } from '../../each.js';
 import { UsageError } from '../../exit-codes.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import { asList, commaList, wholeNumber } from '../../options.js';
 import { ageText } from '../../output/age.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { type IdentityCheckOptions, identityHealthOf, withCheckOptions } from './identity-checks.js';
 
 type Group = Schemas['RedundancyGroupView'];

@@ -1,10 +1,9 @@
 import { type Command, Option } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asChange, type ChangeOptions, changeQuery, reportChange } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { wholeNumber } from '../../options.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 
 type Spec = Schemas['ManagerPairSpec'];

@@ -8,7 +8,7 @@ import {
   reportChange,
   reportChangeWithHint,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { UsageError } from '../../exit-codes.js';
 import { commaList, duration } from '../../options.js';
 import { type Column, renderTable, safeText } from '../../output/table.js';

@@ -1,9 +1,8 @@
 import type { Command } from 'commander';
 import { type Schemas, unwrap } from '#libs/api-client';
 import { changeQuery, type ChangeOptions, idempotent, isAwaited, secondsOf } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { commaList, duration } from '../../options.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 import { followRun, printPlan, printRun, readRun } from './rolling-progress.js';
 

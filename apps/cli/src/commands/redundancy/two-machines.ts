@@ -2,11 +2,10 @@ import { type Command, Option } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { FENCE_KINDS } from '#libs/contracts';
 import { asChange, type ChangeOptions, changeQuery, idempotent, reportChange } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { wholeNumber } from '../../options.js';
 import type { Prompt } from '../../prompt.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 
 interface FenceOptions extends ChangeOptions, Pick<Schemas['SetFenceDevice'], 'kind' | 'host' | 'port' | 'target'> {

@@ -8,11 +8,10 @@ import {
   reportChange,
   reportChangeWithHint,
 } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { idOf, listAll, type ListQuery } from '../../lookup.js';
 import { duration } from '../../options.js';
 import { type Column, renderTable } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 
 const ROLES: readonly Column<Schemas['WriterRoleView']>[] = [

@@ -4,12 +4,11 @@ import type { Command } from 'commander';
 import { type Schemas, unwrap, toPlainFileName } from '#libs/api-client';
 import { DomainError } from '#libs/errors';
 import { asChange, type ChangeOptions, idempotent, secondsOf } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { forEachOf } from '../../each.js';
 import { EXIT, OperationFailed, UsageError } from '../../exit-codes.js';
 import { idOf, listAll, type ListQuery } from '../../lookup.js';
 import type { Prompt } from '../../prompt.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { isLocalPath, uploadSource } from '../sites/files/transfers.js';
 import {
   type ChoiceOptions,

@@ -1,10 +1,9 @@
 import { type Command, Option } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asChange, idempotent, reportChange, secondsOf, type ChangeOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { sizeText } from '../../output/sizes.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { isLocalPath, nameUniquely, uploadSource } from '../sites/files/transfers.js';
 import { siteOf } from '../sites/lookup/find-site.js';
 import { findMailService } from '../mail/mail-services.js';

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { unwrap } from '#libs/api-client';
 import { asChange, type ChangeOptions, changeQuery, reportChange } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { siteOf } from './lookup/find-site.js';
 
 /** Adds `sites prove-domain | release-domain`. */

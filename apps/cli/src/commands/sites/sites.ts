@@ -1,14 +1,13 @@
 import { type Command, Option } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asControlledChange, controlledQuery, idempotent, reportChange, type ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { forEachOf } from '../../each.js';
 import { UsageError } from '../../exit-codes.js';
 import { listAll, type ListOptions } from '../../lookup.js';
 import { asList, commaList, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { readText } from '../../text-file.js';
 import { addSiteWithExtras, type WordpressOptions } from './add-with-extras.js';
 import { addCronJobs } from './cron/cron-jobs.js';

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import type { Schemas } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import type { ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { fieldColumns } from '../../kinds/field-columns.js';
 import { fieldFlags } from '../../kinds/field-flags.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';

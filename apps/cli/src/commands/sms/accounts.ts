@@ -3,7 +3,7 @@ import type { Schemas } from '#libs/api-client';
 import { SMS_ALPHABETS, SMS_CLASSES, type SmsClass } from '#libs/contracts';
 import { kindOf } from '#libs/kinds';
 import type { ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
 import { commaList, omitUnset, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';

@@ -2,12 +2,11 @@ import type { Command } from 'commander';
 import type { Schemas } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import { asControlledChange, reportChangeWithHint, type ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
 import { KindRequests } from '../../kinds/kind-requests.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { readText } from '../../text-file.js';
 
 type Item = Schemas['SmsBlockListItemView'];

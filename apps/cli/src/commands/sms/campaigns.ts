@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { SMS_CLASSES } from '#libs/contracts';
 import { idempotent } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { UsageError } from '../../exit-codes.js';
 import { listAll, type ListQuery } from '../../lookup.js';
 import { omitUnset } from '../../options.js';

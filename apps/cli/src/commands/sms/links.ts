@@ -2,14 +2,13 @@ import { type Command } from 'commander';
 import type { Schemas } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import { asControlledChange, reportChange, type ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
 import { KindRequests } from '../../kinds/kind-requests.js';
 import { idOf, type ListQuery } from '../../lookup.js';
 import type { Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { asLink, type LinkOptions } from './link-options.js';
 import { transportOf } from './link-transport.js';
 

@@ -3,13 +3,12 @@ import { unwrap, type Schemas } from '#libs/api-client';
 import { SMS_CLASSES, SMS_STATES, type SmsClass, type SmsState } from '#libs/contracts';
 import { kindOf } from '#libs/kinds';
 import { idempotent } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { UsageError } from '../../exit-codes.js';
 import { KindRequests } from '../../kinds/kind-requests.js';
 import { listAll, type ListQuery } from '../../lookup.js';
 import { duration, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 
 const COLUMNS: readonly Column<Schemas['SmsMessageView']>[] = [
   { heading: 'ID', cell: ({ id }) => id },

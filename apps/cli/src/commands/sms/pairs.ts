@@ -3,11 +3,10 @@ import type { Schemas } from '#libs/api-client';
 import { SMS_PAIR_MODES, type SmsPairMode } from '#libs/contracts';
 import { kindOf } from '#libs/kinds';
 import type { ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
 import { wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 
 type Pair = Schemas['SmsPairView'];

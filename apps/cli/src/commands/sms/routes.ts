@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander';
 import type { Schemas } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import type { ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { addKindCommands } from '../../kinds/kind-commands.js';
 import { commaList, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';

@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import type { Prompt } from '../../prompt.js';
 import { addSmsAccounts } from './accounts.js';
 import { addSmsBlocked } from './blocked.js';

@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { SMS_CLASSES, SMS_DOUBT_RULES, type SmsClass, type SmsDoubtRule } from '#libs/contracts';
 import { asControlledChange, controlledQuery, idempotent, reportChange, type ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { UsageError } from '../../exit-codes.js';
 import { listAll } from '../../lookup.js';
 import { wholeNumber } from '../../options.js';

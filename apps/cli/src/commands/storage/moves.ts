@@ -1,13 +1,12 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asChange, changeQuery, idempotent, reportChange, WAIT_OPTION, type ChangeOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { forEachOf } from '../../each.js';
 import { UsageError } from '../../exit-codes.js';
 import { wholeNumber } from '../../options.js';
 import { sizeText } from '../../output/sizes.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { siteOf } from '../sites/lookup/find-site.js';
 
 export interface MoveOptions extends ChangeOptions {

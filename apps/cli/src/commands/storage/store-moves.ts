@@ -1,8 +1,7 @@
 import type { Command } from 'commander';
 import { unwrap } from '#libs/api-client';
 import { asChange, changeQuery, idempotent, type ChangeOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { asMove, type MoveOptions, moveTerms, printMoves } from './moves.js';
 
 /** Adds `stores move | move-cancel | move-back`, which move all sites of a store while they stay online. */

@@ -1,13 +1,12 @@
 import type { Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { asControlledChange, controlledQuery, idempotent, reportChange, type ControlledOptions } from '../../change.js';
-import type { SessionOf } from '../../cli.js';
 import { forEachOf } from '../../each.js';
 import { UsageError } from '../../exit-codes.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import { asList, commaList, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import type { Session } from '../../session.js';
+import type { Session, SessionOf } from '../../session.js';
 import { printExamination } from './nfs-examination.js';
 import { addStoreMoves } from './store-moves.js';
 import { byteSize, sizeText } from '../../output/sizes.js';

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { unwrap } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
-import type { SessionOf } from '../../cli.js';
+import type { SessionOf } from '../../session.js';
 import { KindRequests } from '../../kinds/kind-requests.js';
 import { safeText } from '../../output/table.js';
 

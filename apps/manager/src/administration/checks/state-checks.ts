@@ -4,7 +4,7 @@ import type { ManagerConfig } from '#libs/config';
 import { certificateFacts, lifeStage } from '#libs/pki';
 import { fault, type Finding, good, warning } from '#libs/errors';
 import { readListenerSettings } from '../../platform/listener/listener-settings.js';
-import { backupsIn } from '../../fleet/backups/backup-directory.js';
+import { backupsIn } from '../../backups/model/backup-directory.js';
 
 const DAY_MS = 86_400_000;
 const RENEW = 'systemctl start directorate-init; if that fails, see journalctl -u directorate-init';

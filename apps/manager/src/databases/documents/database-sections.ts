@@ -5,7 +5,7 @@ import { listMovingAddresses } from '../../sites/documents/moving-addresses.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import type { SecretCipher } from '../../platform/secrets/secret-cipher.js';
-import { listHeldSiteIds, readRecoveries } from '../../recovery/model/recovery.js';
+import { listHeldSiteIds, readRecoveries } from '../../node-recovery/model/recovery.js';
 import { readRecentPurges } from '../model/claims.js';
 import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
 import { isToolLogin, nameToolLogin } from '../model/tool-logins.js';

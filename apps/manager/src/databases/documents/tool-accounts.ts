@@ -3,7 +3,7 @@ import { DATABASES_PER_USER, type HostedDatabase, type HostedDatabaseUser, type 
 import { hashDatabasePassword } from '#libs/pki';
 import { SEALED } from '../../platform/secrets/seal-mark.js';
 import type { SecretCipher } from '../../platform/secrets/secret-cipher.js';
-import { readRecoveries } from '../../recovery/model/recovery.js';
+import { readRecoveries } from '../../node-recovery/model/recovery.js';
 import { deriveToolId, deriveToolPassword, nameToolLogin, readWebmailDatabase } from '../model/tool-logins.js';
 
 /** The slow queries of one site must leave most of Adminer's PHP workers to the other sites. */

@@ -13,7 +13,7 @@ import { readClaims } from '../model/claims.js';
 import { ServiceConditions } from '../status/service-conditions.js';
 import { type Database, Databases } from './databases.service.js';
 import { describeTransfer, nameTransfer } from './transfer-operation.js';
-import { assertSitesAreRecovered } from '../../recovery/model/recovery.js';
+import { assertSitesAreRecovered } from '../../node-recovery/model/recovery.js';
 import { restartPhpAfter } from '../../sites/model/cache-times.js';
 
 /** Starts dumps and imports on the node that serves a database. */

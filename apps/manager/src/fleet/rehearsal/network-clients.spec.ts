@@ -38,7 +38,10 @@ const REASONS = {
 
 it('says what a rehearsal does with each network client of the running manager', () => {
   const clients = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /(?<!\.spec)\.ts$/.test(file) && !/^(installation|setup|backup|recover|doctor)\//.test(file))
+    .filter(
+      (file) =>
+        /(?<!\.spec)\.ts$/.test(file) && !/^(installation|setup|manager-backup|cluster-recovery|doctor)\//.test(file),
+    )
     .filter((file) => CLIENTS.some((client) => client.test(readFileSync(join(SOURCES, file), 'utf8'))));
   expect(clients.toSorted()).toEqual(Object.keys(REASONS));
 });

@@ -19,7 +19,7 @@ import { findMailObstacle, type Mailbox, readMailObjects } from '../model/site-m
 import { readMailRelay, toServedRelay } from '../model/mail-relay.entity.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { StoreEntity } from '../../storage/model/store.entity.js';
-import { isQueueHeld, readRecoveries } from '../../recovery/model/recovery.js';
+import { isQueueHeld, readRecoveries } from '../../node-recovery/model/recovery.js';
 import { readHostKeys, toServedDkimKey } from '../model/dkim-keys.js';
 import { readPublicMailAddress } from '../model/mail-service.entity.js';
 import { SEALED } from '../../platform/secrets/seal-mark.js';

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { BackupStatus } from '#libs/contracts';
 import { Transactor } from '../../platform/database/transactor.js';
-import { BackupCoverage } from '../../sites/backups/destination/backup-coverage.js';
+import { BackupCoverage } from '../../backups/destination/backup-coverage.js';
 import { type BackupTimes, readBackupTimes } from '../../sites/model/backup-times.js';
 import type { Family } from './exposition.js';
 import { gauge } from './gauge.js';

@@ -12,7 +12,7 @@ import { HealthModule } from '../health/health.module.js';
 import { ClusterSnapshots } from './cluster-snapshots.js';
 import { SiteDatabasesModule } from '../../databases/databases.module.js';
 import { SiteMailModule } from '../../mail/mail.module.js';
-import { BackupDestinationModule } from '../../sites/backups/destination/backup-destination.module.js';
+import { BackupDestinationModule } from '../../backups/destination/backup-destination.module.js';
 import { BackupFamilies } from './backup-families.js';
 import { DatabaseFamilies } from './database-families.js';
 import { MailFamilies } from './mail-families.js';

@@ -12,7 +12,7 @@ import { Changes, Refuses, Shows } from '../../platform/http/openapi.js';
 import { Operates } from '../../changes/operates.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
-import { type BackupRecord, readBackupRecord } from '../../fleet/backups/backup-directory.js';
+import { type BackupRecord, readBackupRecord } from '../../backups/model/backup-directory.js';
 import { type BackupFreshness, ClusterView, QuorumIpCandidates, SetUpCluster } from './cluster.dto.js';
 import type { ClusterEntity } from '../../fleet/cluster/cluster.entity.js';
 import { ClusterService } from './cluster.service.js';

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { recordIfCredentialHolder } from '../../fleet/backups/backup-destination.entity.js';
+import { recordIfCredentialHolder } from '../../backups/model/backup-destination.entity.js';
 import { CommandAnswers } from '../../fleet/commands/command-answers.js';
 import { CommandQueues } from '../../fleet/commands/command-queues.js';
 import { Transactor } from '../../platform/database/transactor.js';

@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { readOpenMoves } from '../../storage/model/site-move.repository.js';
-import { assertSitesAreRecovered } from '../../recovery/model/recovery.js';
+import { assertSitesAreRecovered } from '../../node-recovery/model/recovery.js';
 
 /** An import, a restore or a dump that uses a site's directory, and that a node has not finished yet. */
 export interface OpenImport {

@@ -28,7 +28,7 @@ import type { StoreEntity } from '../../storage/model/store.entity.js';
 import type { StoreUser } from '../../storage/stores/store-users.js';
 import { choosePurgePeers } from './purge-peers.js';
 import { asCopyOn, mountsOwnExport, replicaSection } from './replica-sections.js';
-import { listHeldSiteIds, type Recovery } from '../../recovery/model/recovery.js';
+import { listHeldSiteIds, type Recovery } from '../../node-recovery/model/recovery.js';
 
 /** The directory of a purged site, which may still exist on its store. */
 export interface PurgedDirectory {

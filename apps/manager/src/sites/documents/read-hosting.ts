@@ -18,7 +18,7 @@ import { listMovingAddresses } from './moving-addresses.js';
 import { reuseOrBuildSections } from './reused-sections.js';
 import type { SiteSnapshots } from './site-snapshots.js';
 import { withPrivateFirst } from '../../fleet/cluster/private-network.js';
-import { readRecoveries } from '../../recovery/model/recovery.js';
+import { readRecoveries } from '../../node-recovery/model/recovery.js';
 
 /** The most purged directories that a node's configuration document can list. */
 const PURGED_MAX = 10_000;

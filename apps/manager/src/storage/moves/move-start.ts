@@ -14,7 +14,7 @@ import { copierBetween, isOutside } from './copier.js';
 import { forecastMove, type MoveForecast, type SiteSize } from './move-forecast.js';
 import { assertFewEnough } from './together.js';
 import { SiteMoveRepository } from '../model/site-move.repository.js';
-import { assertSitesAreRecovered } from '../../recovery/model/recovery.js';
+import { assertSitesAreRecovered } from '../../node-recovery/model/recovery.js';
 
 /** A request to move either the listed sites or all sites of one store. */
 export interface MoveWish {

@@ -7,7 +7,7 @@ import { StateLabel } from '../../ui/state-label.js';
 import { ColumnTable } from '../../ui/table/column-table.js';
 import type { Column } from '../../ui/table/columns.js';
 import { Ago } from '../../ui/time.js';
-import { CoverageWarning } from './backups/cluster/coverage-warning.js';
+import { CoverageWarning } from '../backups/cluster/coverage-warning.js';
 import { useSiteList } from './site-list.js';
 
 type Site = Schemas['SiteView'];

@@ -6,7 +6,7 @@ import { DnsZonesCard } from '../dns/dns-zones-card.js';
 import { HttpsCard } from '../https/https-card.js';
 import { MailCards } from '../mail/mail-cards.js';
 import { ActivityCard } from './activity/activity-cards.js';
-import { BackupsCard } from './backups/backups-card.js';
+import { BackupsCard } from '../backups/backups-card.js';
 import { CronJobsCard } from './cron/cron-jobs-card.js';
 import { DomainsCard } from './domains-card.js';
 import { FilesTab } from './files-tab.js';

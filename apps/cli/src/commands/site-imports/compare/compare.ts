@@ -1,11 +1,10 @@
 import type { Command } from 'commander';
 import { ApiProblem, unwrap, type Schemas } from '#libs/api-client';
 import { idempotent } from '../../../change.js';
-import type { SessionOf } from '../../../cli.js';
 import { EXIT, OperationFailed } from '../../../exit-codes.js';
 import { duration, many, omitUnset, wholeNumber } from '../../../options.js';
 import { safeText } from '../../../output/table.js';
-import type { Session } from '../../../session.js';
+import type { Session, SessionOf } from '../../../session.js';
 import { siteOf } from '../../sites/lookup/find-site.js';
 
 type Comparison = Schemas['SiteComparisonView'];

@@ -11,7 +11,6 @@ import {
   type ChangeOptions,
   type ControlledOptions,
 } from '../../../change.js';
-import type { SessionOf } from '../../../cli.js';
 import { EXIT, OperationFailed } from '../../../exit-codes.js';
 import { fieldColumns } from '../../../kinds/field-columns.js';
 import { fieldFlags } from '../../../kinds/field-flags.js';
@@ -19,7 +18,7 @@ import { addKindCommands } from '../../../kinds/kind-commands.js';
 import { KindRequests } from '../../../kinds/kind-requests.js';
 import { type Column, safeText } from '../../../output/table.js';
 import type { Prompt } from '../../../prompt.js';
-import type { Session } from '../../../session.js';
+import type { Session, SessionOf } from '../../../session.js';
 
 type Job = Schemas['CronJobView'];
 type Run = Schemas['CronRunView'];

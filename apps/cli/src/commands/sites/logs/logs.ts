@@ -1,11 +1,10 @@
 import { type Command, Option } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
 import { LOG_LINES_MAX, SITE_LOGS, type SiteLog } from '#libs/contracts';
-import type { SessionOf } from '../../../cli.js';
 import { duration, wholeNumber } from '../../../options.js';
 import { sizeText } from '../../../output/sizes.js';
 import { type Column, safeText } from '../../../output/table.js';
-import type { Session } from '../../../session.js';
+import type { Session, SessionOf } from '../../../session.js';
 import { siteOf } from '../lookup/find-site.js';
 
 interface LogOptions {

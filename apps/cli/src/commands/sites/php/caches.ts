@@ -1,9 +1,8 @@
 import type { Command } from 'commander';
 import { unwrap } from '#libs/api-client';
 import { asChange, type ChangeOptions, changeQuery, idempotent, reportChange } from '../../../change.js';
-import type { SessionOf } from '../../../cli.js';
 import { forEachOf } from '../../../each.js';
-import type { Session } from '../../../session.js';
+import type { Session, SessionOf } from '../../../session.js';
 import { siteOf } from '../lookup/find-site.js';
 
 const COMMANDS = [

@@ -4,10 +4,9 @@ import { unwrap, type Schemas } from '#libs/api-client';
 import { SITE_RUN_LIMITS } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { idempotent } from '../../../change.js';
-import type { SessionOf } from '../../../cli.js';
 import { EXIT, ForeignExit, OperationFailed, UsageError } from '../../../exit-codes.js';
 import { duration } from '../../../options.js';
-import type { Session } from '../../../session.js';
+import type { Session, SessionOf } from '../../../session.js';
 import { siteOf } from '../lookup/find-site.js';
 import { pollRun, RUN_ROUTE, type RunPath } from './poll-run.js';
 

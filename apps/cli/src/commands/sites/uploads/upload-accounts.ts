@@ -6,7 +6,7 @@ import { messageOf } from '#libs/errors';
 import { kindOf } from '#libs/kinds';
 import { readPublicKeys } from '#libs/uploads';
 import type { ControlledOptions } from '../../../change.js';
-import type { SessionOf } from '../../../cli.js';
+import type { SessionOf } from '../../../session.js';
 import { UsageError } from '../../../exit-codes.js';
 import { fieldColumns } from '../../../kinds/field-columns.js';
 import { addKindCommands } from '../../../kinds/kind-commands.js';

@@ -2,10 +2,9 @@ import { randomBytes } from 'node:crypto';
 import type { Command } from 'commander';
 import { type Schemas, unwrap } from '#libs/api-client';
 import { asChange, changeQuery, idempotent, reportChange, type ChangeOptions } from '../../../change.js';
-import type { SessionOf } from '../../../cli.js';
 import { UsageError } from '../../../exit-codes.js';
 import type { Prompt } from '../../../prompt.js';
-import type { Session } from '../../../session.js';
+import type { Session, SessionOf } from '../../../session.js';
 import { isLocalPath, uploadSource } from '../files/transfers.js';
 import { siteOf } from '../lookup/find-site.js';
 

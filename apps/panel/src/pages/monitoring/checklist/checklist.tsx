@@ -12,7 +12,7 @@ import { ServiceForm } from '../../databases/database-services.js';
 import { AuthorityForm } from '../../https/certificate-authorities.js';
 import { AddressDialog } from '../../load-balancing/addresses/address-dialog.js';
 import { AddSite } from '../../sites/add-site.js';
-import { DestinationDialog } from '../../sites/backups/cluster/destination-dialog.js';
+import { DestinationDialog } from '../../backups/cluster/destination-dialog.js';
 import { StoreDialog } from '../../storage/store-dialog.js';
 import './checklist.css';
 import { hostingFactsQuery } from './facts.js';

@@ -25,7 +25,7 @@ import { NodeServices } from './services.js';
 import { NodeSettings } from './settings.js';
 import { EditDialog } from '../edit-dialog.js';
 import { RemoveDialog } from '../remove-dialog.js';
-import { RecoverDialog } from '../../recovery/recover-dialog.js';
+import { RecoverDialog } from '../../node-recovery/recover-dialog.js';
 
 type Node = Schemas['NodeView'];
 type Asked = 'edit' | 'maintenance' | 'recover' | 'remove';
