@@ -86,10 +86,16 @@ export class CredentialRepository {
     return this.touch('api_token', id, now);
   }
 
-  /** Admins and monitoring must still be able to read the cluster's state while the database accepts no writes. */
+  /**
+   * Admins and monitoring must still be able to read the cluster's state while the database accepts no writes, and
+   * while its commits wait for a missing standby.
+   */
   private async touch(table: 'session' | 'api_token', id: string, now: Date): Promise<void> {
     try {
-      await this.transactor.reader.query(`UPDATE ${table} SET last_used_at = $1 WHERE id = $2`, [now, id]);
+      await this.transactor.reader.query(
+        `UPDATE ${table} SET last_used_at = $1 FROM set_config('synchronous_commit', 'local', true) WHERE id = $2`,
+        [now, id],
+      );
     } catch (error) {
       if (!isWriteRefusal(error)) throw error;
     }
