@@ -18,7 +18,6 @@ import { HealthBefore } from './control/health-before.js';
 import { ImpactReader } from './impact-reader.js';
 import { ConfigurationKinds } from './kinds/configuration-kinds.js';
 import { ReachRules } from './reach/reach-rules.js';
-import { RunningChanges } from './running-changes.js';
 import { LockoutControl } from './control/lockout-control.js';
 
 @Module({
@@ -45,17 +44,8 @@ import { LockoutControl } from './control/lockout-control.js';
     ChangeControlRepository,
     HealthBefore,
     ReachRules,
-    RunningChanges,
   ],
-  exports: [
-    LockoutControl,
-    ChangesService,
-    ConfigurationKinds,
-    ChangeAnswers,
-    ChangeControl,
-    ReachRules,
-    RunningChanges,
-  ],
+  exports: [LockoutControl, ChangesService, ConfigurationKinds, ChangeAnswers, ChangeControl, ReachRules],
 })
 export class ChangesModule {
   constructor(changes: ChangesService, reach: ReachRules) {

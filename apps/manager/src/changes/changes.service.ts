@@ -11,7 +11,7 @@ import type { Change, ChangeBatch, Changed } from './change.js';
 import { repeatAfterPreparation } from './preparation.js';
 import { type ChangeFrame, ChangePropagator, type Propagated } from './change-propagator.js';
 import { dryRun } from '../platform/database/dry-run.js';
-import { RunningChanges } from './running-changes.js';
+import { RunningChanges } from '../platform/database/running-changes.js';
 
 export interface ChangeResult<T> extends Propagated {
   readonly object: T;

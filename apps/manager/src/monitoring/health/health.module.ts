@@ -1,5 +1,4 @@
 import { Module } from '@nestjs/common';
-import { ChangesModule } from '../../changes/changes.module.js';
 import { AlarmsModule } from '../../records/alarms/alarms.module.js';
 import { MachinesModule } from '../../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../../fleet/observations/observations.module.js';
@@ -29,7 +28,6 @@ import { FailoverModule } from '../../load-balancing/failover/failover.module.js
     SmsModule,
     RoleStatusModule,
     FailoverModule,
-    ChangesModule,
     ProbesModule,
   ],
   controllers: [HealthController],

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { MachineReport } from '#libs/contracts';
-import { RunningChanges } from '../../changes/running-changes.js';
+import { RunningChanges } from '../../platform/database/running-changes.js';
 import { ServiceConditions } from '../../databases/status/service-conditions.js';
 import { AlarmRepository } from '../../records/alarms/alarm.repository.js';
 import { Clock } from '../../platform/config/clock.js';

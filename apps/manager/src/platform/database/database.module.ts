@@ -8,6 +8,7 @@ import { Transactor } from './transactor.js';
 import { TableChanges } from '../common/table-changes.js';
 import { TableListener } from './table-listener.js';
 import { Rehearsal } from './rehearsal.js';
+import { RunningChanges } from './running-changes.js';
 
 /** Global, because every background loop depends on `TableChanges`. */
 @Global()
@@ -29,6 +30,7 @@ import { Rehearsal } from './rehearsal.js';
   ],
   providers: [
     Transactor,
+    RunningChanges,
     Notifications,
     { provide: TableChanges, useClass: TableListener },
     {
@@ -37,6 +39,6 @@ import { Rehearsal } from './rehearsal.js';
       useFactory: (transactor: Transactor) => Rehearsal.read(transactor.reader),
     },
   ],
-  exports: [TypeOrmModule, Transactor, Notifications, TableChanges, Rehearsal],
+  exports: [TypeOrmModule, Transactor, RunningChanges, Notifications, TableChanges, Rehearsal],
 })
 export class DatabaseModule {}

@@ -5,6 +5,7 @@ import { DomainError } from '#libs/errors';
 import { type EntityManager, LessThan } from 'typeorm';
 import { canonicalJson } from '../common/canonical-json.js';
 import { Clock } from '../config/clock.js';
+import { RunningChanges } from '../database/running-changes.js';
 import { Transactor } from '../database/transactor.js';
 import { BackgroundLoop } from '../common/background-loop.js';
 import { IdempotencyEntity } from './idempotency.entity.js';
@@ -42,6 +43,7 @@ export class IdempotencyService extends BackgroundLoop {
 
   constructor(
     private readonly transactor: Transactor,
+    private readonly running: RunningChanges,
     private readonly clock: Clock,
   ) {
     super(CLEANING_MS);
@@ -68,7 +70,8 @@ export class IdempotencyService extends BackgroundLoop {
       return null;
     };
     try {
-      return await this.transactor.run((tx) => this.claimIn(tx, identity, begin));
+      // This is the first write of a change, so it is the one that waits if the database stalls.
+      return await this.running.track(() => this.transactor.run((tx) => this.claimIn(tx, identity, begin)));
     } catch (error) {
       for (const name of begun) this.atWork.delete(name);
       throw error;
@@ -113,7 +116,8 @@ export class IdempotencyService extends BackgroundLoop {
   }
 
   async answered({ actorId, key }: RequestIdentity, answer: StoredAnswer): Promise<void> {
-    await this.transactor.reader.update(IdempotencyEntity, { actorId, key }, { state: 'answered', ...answer });
+    const record = { state: 'answered', ...answer } as const;
+    await this.running.track(() => this.transactor.reader.update(IdempotencyEntity, { actorId, key }, record));
   }
 
   /** Releases the key of a request that changed nothing, so that it can be retried. */
