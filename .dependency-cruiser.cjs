@@ -49,7 +49,7 @@ module.exports = {
       comment: 'Break a cycle by moving the shared code into a third module.',
       severity: 'error',
       from: {},
-      to: { circular: true, viaOnly: { dependencyTypesNot: ['type-only'] } },
+      to: { circular: true },
     },
     ...layers.slice(0, -1).map((layer, place) => ({
       name: `${layer}-knows-no-layer-above`,

@@ -13,7 +13,8 @@ import { messageOf } from '#libs/errors';
 import { assertExpandable, ExpansionRefused, nestedTooDeeply } from './expansion.js';
 import { DocumentsRefused, type DocumentFault } from './faults.js';
 import { APPLY_KINDS } from './kinds/index.js';
-import { isJson, KINDS, type Json, type Kind, part } from './kinds.js';
+import { isJson, KINDS, part } from './kinds.js';
+import { type SourceDocument, titleOf } from './source-document.js';
 
 /** The text of a file, with the name to use for it in messages. */
 export interface SourceText {
@@ -22,21 +23,6 @@ export interface SourceText {
   /** True if the file had invalid UTF-8 bytes, which were replaced with U+FFFD. */
   readonly isDamaged?: boolean;
 }
-
-/** The desired state of one object, and its location in the source file. */
-export interface SourceDocument {
-  readonly kind: Kind;
-  /** Identifies the object within its kind: a name, address or node. Empty if the kind has only one object. */
-  readonly identity: string;
-  /** The request body for the API: the document without `kind`. */
-  readonly body: Json;
-  /** Returns the file and line of a JSON Pointer into the body, or of its nearest existing parent. */
-  readonly place: (pointer: string) => string;
-}
-
-/** Names a document in messages, such as `virtual-service shop`. */
-export const titleOf = ({ kind, identity }: Pick<SourceDocument, 'kind' | 'identity'>): string =>
-  identity === '' ? kind : `${kind} ${identity}`;
 
 /** Reads all documents of all files. Throws one error that lists every fault. */
 export function readDocuments(sources: readonly SourceText[]): SourceDocument[] {

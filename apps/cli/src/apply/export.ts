@@ -1,6 +1,6 @@
 import { APPLY_KINDS } from './kinds/index.js';
 import { KINDS, type Json, type Kind } from './kinds.js';
-import type { PresentState } from './present.js';
+import type { PresentState } from './present-state.js';
 import type { PresentObject } from './present-object.js';
 
 const MARK = /^managed-by:apply\//;

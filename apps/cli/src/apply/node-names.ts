@@ -1,8 +1,8 @@
 import { findKind, type Kind } from '#libs/kinds';
-import type { SourceDocument } from './document.js';
+import type { SourceDocument } from './source-document.js';
 import type { DocumentFault } from './faults.js';
 import { isJson, part, type Json } from './kinds.js';
-import type { PresentState } from './present.js';
+import type { PresentState } from './present-state.js';
 
 type Resolve = (value: unknown, pointer: string) => unknown;
 

@@ -1,35 +1,14 @@
 import type { Schemas } from '#libs/api-client';
 import { differs } from './compare.js';
-import { titleOf, type SourceDocument } from './document.js';
+import { titleOf, type SourceDocument } from './source-document.js';
+import type { Edit } from './edit.js';
 import { DocumentsRefused, type DocumentFault } from './faults.js';
 import { APPLY_KINDS } from './kinds/index.js';
-import { isJson, KINDS, without, type Json, type Kind } from './kinds.js';
+import { isJson, KINDS, without, type Json } from './kinds.js';
 import { resolveNodeNames } from './node-names.js';
-import type { PresentState } from './present.js';
+import type { PresentState } from './present-state.js';
 import type { PresentObject } from './present-object.js';
 import { serverEdits } from './real-server-edits.js';
-
-export type Action = 'create' | 'update' | 'delete';
-
-/** One change of one object. */
-export interface Edit {
-  readonly action: Action;
-  readonly kind: Kind | 'real-server';
-  /** The object's name in messages, such as `virtual-service shop` or `real server 10.77.0.21:80`. */
-  readonly title: string;
-  /** The title under which the preview groups this edit. For a real server, that is its virtual service. */
-  readonly owner: string;
-  readonly id: string | null;
-  readonly virtualServiceId: string | null;
-  /** The object's revision when the plan was made. Null for a new object. */
-  readonly revision: number | null;
-  readonly body: Json | null;
-  readonly before: Json | null;
-  /** The document that caused the edit. Null for an object that is pruned. */
-  readonly source: SourceDocument | null;
-  /** The JSON Pointer of the body within its document, such as `/realServers/3`. */
-  readonly base: string;
-}
 
 /** The edits that make the cluster match the documents. */
 export interface Plan {

@@ -7,7 +7,8 @@ import type { Session } from '../session.js';
 import { differences, type FieldDifference } from './compare.js';
 import { DocumentsRefused, type DocumentFault } from './faults.js';
 import { isJson, part, without } from './kinds.js';
-import { itemOf, type Edit, type Plan } from './plan.js';
+import type { Edit } from './edit.js';
+import { itemOf, type Plan } from './plan.js';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

@@ -1,10 +1,10 @@
 import { canonicalAddress } from '#libs/domain';
 import { differs } from './compare.js';
-import type { SourceDocument } from './document.js';
+import type { SourceDocument } from './source-document.js';
 import { isJson, part, without, type Json } from './kinds.js';
-import type { Edit } from './plan.js';
+import type { Edit } from './edit.js';
 import type { PresentObject } from './present-object.js';
-import type { PresentState } from './present.js';
+import type { PresentState } from './present-state.js';
 
 /** These fields identify a real server. All other fields can be updated. */
 const IDENTITY = ['address', 'port', 'nodeId'] as const;

@@ -1,7 +1,7 @@
 import type { Schemas } from '#libs/api-client';
 import { safeText } from '../output/table.js';
 import type { FieldDifference } from './compare.js';
-import type { Action } from './plan.js';
+import type { Action } from './edit.js';
 import type { Preview, PreviewedEdit } from './preview.js';
 
 const SIGNS: Record<Action, string> = { create: '+', update: '~', delete: '-' };

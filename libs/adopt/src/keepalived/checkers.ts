@@ -1,18 +1,11 @@
 import type { ImportRecord, Statement } from '../import-record.js';
 import type { DesiredCheck } from '../named-checks.js';
 import { addressOf, portOf } from '../values.js';
+import type { CheckerSurroundings } from './checker-surroundings.js';
 import { dnsCheck, miscCheck, smtpCheck, udpCheck } from './plain-checkers.js';
 import { Scope } from './scope.js';
-import { checkTiming, readTiming, type Timing, type TimingDefaults } from './timing.js';
+import { checkTiming, readTiming, type TimingDefaults } from './timing.js';
 import { urlChecks } from './url-checkers.js';
-
-/** What a checker inherits from its real server. */
-export interface CheckerSurroundings {
-  readonly timing: Timing;
-  readonly address: string;
-  readonly port: number;
-  readonly virtualHost: string | undefined;
-}
 
 /** A parsed checker block. Its checks have no names yet. */
 export interface ReadChecker {

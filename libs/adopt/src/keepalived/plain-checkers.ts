@@ -1,7 +1,7 @@
 import { quotedWordsOf } from '#libs/keepalived';
 import type { DesiredCheck } from '../named-checks.js';
 import { addressOf, isHostName, isLine, portOf } from '../values.js';
-import type { CheckerSurroundings } from './checkers.js';
+import type { CheckerSurroundings } from './checker-surroundings.js';
 import { Scope } from './scope.js';
 
 const DNS_TYPES = ['A', 'AAAA', 'NS', 'MX', 'SOA', 'TXT', 'CNAME'];

@@ -2,7 +2,7 @@ import { ApiProblem, type Schemas } from '#libs/api-client';
 import { listAll } from '../../lookup.js';
 import type { Session } from '../../session.js';
 import { type Json, type Kind, without } from '../kinds.js';
-import type { PresentState } from '../present.js';
+import type { PresentState } from '../present-state.js';
 import { type ObjectView, type PresentObject, toPresent } from '../present-object.js';
 
 interface Naming {

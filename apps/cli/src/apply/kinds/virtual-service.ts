@@ -1,6 +1,6 @@
 import { type Json, part, without } from '../kinds.js';
 import { namedNode } from '../node-names.js';
-import type { PresentState } from '../present.js';
+import type { PresentState } from '../present-state.js';
 import type { PresentObject } from '../present-object.js';
 import { type ApplyKind, listed, namedKind, stated } from './apply-kind.js';
 

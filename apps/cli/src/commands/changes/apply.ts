@@ -1,11 +1,13 @@
 import type { Command } from 'commander';
 import { asControlledChange, describeOutcome, secondsOf, type ControlledOptions } from '../../change.js';
 import { EXIT, OperationFailed, UsageError } from '../../exit-codes.js';
-import { readDocuments, type SourceDocument } from '../../apply/document.js';
+import { readDocuments } from '../../apply/document.js';
 import { APPLY_KINDS } from '../../apply/kinds/index.js';
 import { KINDS, type Kind } from '../../apply/kinds.js';
 import { planOf } from '../../apply/plan.js';
-import { readPresent, type PresentState } from '../../apply/present.js';
+import { readPresent } from '../../apply/present.js';
+import type { PresentState } from '../../apply/present-state.js';
+import type { SourceDocument } from '../../apply/source-document.js';
 import { EditRequests, type Preview, type SetAnswer } from '../../apply/preview.js';
 import { renderPreview } from '../../apply/render.js';
 import { documentsOf } from '../../apply/export.js';

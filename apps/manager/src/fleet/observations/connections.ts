@@ -1,12 +1,6 @@
 import type { MachineReport, ObservedRealServer } from '#libs/contracts';
 import type { ServerUsage } from '#libs/pool';
-import { connectionsIn } from './report-index.js';
-
-/** Connections as ipvsadm(8) counts them: `active` are established, and `inactive` are in any other state. */
-export interface Connections {
-  readonly active: number;
-  readonly inactive: number;
-}
+import { type Connections, connectionsIn } from './report-index.js';
 
 /** Sums the connections that the directors have to real servers at these addresses. */
 export function connectionsTo(addresses: readonly string[], reports: readonly MachineReport[]): Connections {

@@ -1,5 +1,10 @@
 import type { DirectorRealServer, MachineReport, ObservedRealServer, ObservedVirtualService } from '#libs/contracts';
-import type { Connections } from './connections.js';
+
+/** Connections as ipvsadm(8) counts them: `active` are established, and `inactive` are in any other state. */
+export interface Connections {
+  readonly active: number;
+  readonly inactive: number;
+}
 
 interface ReportIndex {
   readonly services: ReadonlyMap<string, ObservedVirtualService>;

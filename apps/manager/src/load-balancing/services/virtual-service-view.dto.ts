@@ -24,7 +24,8 @@ import { oneOrNull } from '../../fleet/observations/observed.schemas.js';
 import { ShowsSchema } from '../../platform/schemas/follows-schema.js';
 import { TrafficView } from '../../fleet/statistics/statistics.dto.js';
 import { DirectorStatusView, ObservedStatusView, RealServerView } from './real-servers/real-server.dto.js';
-import { POLICY_FIELDS, type PolicyField, SERVICE_KINDS, type ServiceKind } from './virtual-service.dto.js';
+import { SERVICE_KINDS, type ServiceKind } from './service-kinds.js';
+import { POLICY_FIELDS, type PolicyField } from './virtual-service.dto.js';
 import { ClientAvailabilityView } from '../../fleet/availability/availability.dto.js';
 
 export class PersistenceView {

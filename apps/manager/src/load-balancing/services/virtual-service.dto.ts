@@ -38,10 +38,8 @@ import { IsName, IsTags, Name, Nullable, Optional } from '../../platform/http/bo
 import { FollowsSchema } from '../../platform/schemas/follows-schema.js';
 import { type WrittenHealth, writtenHealth, type WrittenPool, writtenPool } from './health/health.schemas.js';
 import { CreateRealServer } from './real-servers/real-server.dto.js';
+import { SERVICE_KINDS, type ServiceKind } from './service-kinds.js';
 import { TEMPLATE_NAMES, type TemplateName, TEMPLATES } from './templates/service-templates.js';
-
-export const SERVICE_KINDS = ['address', 'firewall-mark', 'ports'] as const;
-export type ServiceKind = (typeof SERVICE_KINDS)[number];
 
 /** The fields that a policy can define for a service. `scheduler` includes the scheduler flags. */
 export const POLICY_FIELDS = ['scheduler', 'persistence', 'health', 'pool'] as const;

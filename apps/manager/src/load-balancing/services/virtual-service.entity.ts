@@ -2,7 +2,8 @@ import type { PoolPolicy, ServiceHealth } from '#libs/contracts';
 import type { AddressFamily, Persistence, Protocol, Scheduler, SchedulerFlag } from '#libs/domain';
 import { Column, Entity } from 'typeorm';
 import { TaggedEntity } from '../../platform/database/versioned.entity.js';
-import type { PolicyField, ServiceKind } from './virtual-service.dto.js';
+import type { ServiceKind } from './service-kinds.js';
+import type { PolicyField } from './virtual-service.dto.js';
 
 @Entity('virtual_service')
 export class VirtualServiceEntity extends TaggedEntity {

@@ -1,7 +1,7 @@
 import { SMS_CHECK_SYSTEM_ID, SMS_PORTS } from '#libs/contracts';
 import type { Protocol } from '#libs/domain';
 import type { WrittenHealth } from '../health/health.schemas.js';
-import type { ServiceKind } from '../virtual-service.dto.js';
+import type { ServiceKind } from '../service-kinds.js';
 
 /** The fields that a template fills in. The admin provides the address and the fields listed in `asks`. */
 export interface TemplateSpec {
