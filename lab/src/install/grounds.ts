@@ -1,8 +1,8 @@
-import { existsSync } from 'node:fs';
-import { mkdir, readdir, rename, rm, stat } from 'node:fs/promises';
+import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { USUAL_PHP_EXTENSIONS } from '#libs/contracts';
 import { LocalPrograms, mustRun, Runner } from '../index.js';
+import { findNspawn, inRoot, provideRoot, type Say } from './debian-root.js';
 import type { Base } from './machine.js';
 import { INSTALL_STATE, PROJECT, type Wishes } from './wishes.js';
 
@@ -58,8 +58,6 @@ const BESIDE = [
   'network-manager',
 ];
 
-type Say = (line: string) => void;
-
 /** The prerequisites of each run: Debian, the program that boots it, and our packages with their dependencies. */
 export interface Grounds {
   readonly base: Base;
@@ -70,11 +68,7 @@ export async function prepare(
   { suite, packages: ready }: Pick<Wishes, 'suite' | 'packages'>,
   say: Say,
 ): Promise<Grounds> {
-  const root = join(INSTALL_STATE, suite);
-  if (!existsSync(root)) {
-    say(`Make a Debian: ${suite}`);
-    await makeRoot(suite, root);
-  }
+  const root = await provideRoot(suite, say);
   const nspawn = await findNspawn();
   const packages = ready ?? (await buildPackages(say));
   const names = (await readdir(packages)).filter((name) => name.endsWith('.deb'));
@@ -82,35 +76,6 @@ export async function prepare(
   const work = join(INSTALL_STATE, 'machines');
   await rm(work, { recursive: true, force: true });
   return { base: { root, nspawn, work }, packages: names.map((name) => join(packages, name)) };
-}
-
-async function makeRoot(suite: string, root: string): Promise<void> {
-  const unfinished = `${root}.new`;
-  await rm(unfinished, { recursive: true, force: true });
-  await mustRun(host, ['debootstrap', suite, unfinished], { timeoutMs: 20 * MINUTE_MS });
-  await rename(unfinished, root);
-}
-
-/**
- * Finds systemd-nspawn, or unpacks it from Debian's package, because installing it could change the host's own systemd.
- */
-async function findNspawn(): Promise<readonly string[]> {
-  if (existsSync('/usr/bin/systemd-nspawn')) return ['systemd-nspawn'];
-  const folder = join(INSTALL_STATE, 'nspawn');
-  if (!existsSync(folder)) {
-    const unfinished = `${folder}.new`;
-    await rm(unfinished, { recursive: true, force: true });
-    await mkdir(unfinished, { recursive: true });
-    const names = ['systemd-container', 'libsystemd-shared'];
-    await mustRun(host, ['apt-get', 'download', ...names], { cwd: unfinished, timeoutMs: 5 * MINUTE_MS });
-    for (const file of await readdir(unfinished)) {
-      await mustRun(host, ['dpkg-deb', '--extract', join(unfinished, file), unfinished]);
-    }
-    await rename(unfinished, folder);
-  }
-  const libraries = (await readdir(folder, { recursive: true })).filter((path) => path.includes('libsystemd-shared-'));
-  const path = libraries.map((library) => join(folder, library, '..')).join(':');
-  return ['env', `LD_LIBRARY_PATH=${path}`, join(folder, 'usr/bin/systemd-nspawn')];
 }
 
 async function buildPackages(say: Say): Promise<string> {
@@ -131,8 +96,7 @@ interface Download {
 
 /** Downloads the packages' dependencies in advance, because the test machines have no route to Debian. */
 async function download({ root, nspawn, packages, names }: Download, say: Say): Promise<void> {
-  const inRoot = [...nspawn, `--directory=${root}`, '--register=no', '--keep-unit', '--console=pipe', '--quiet'];
-  const apt = [...inRoot, `--bind-ro=${packages}:/mnt`, '--resolv-conf=bind-host', 'apt-get'];
+  const apt = [...inRoot(nspawn, root), `--bind-ro=${packages}:/mnt`, 'apt-get'];
   const install = [...apt, 'install', '--yes', '--download-only', ...BESIDE, ...names.map((name) => `/mnt/${name}`)];
   const options = { timeoutMs: 15 * MINUTE_MS };
   if ((await host.exec([...install, '--no-download'], options)).exitCode === 0) return;
