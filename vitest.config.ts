@@ -40,7 +40,7 @@ export default defineConfig({
           setupFiles: [...repeatable.setupFiles, 'test/no-real-programs.ts'],
           // The default on two CPUs is one worker, which would often wait for timers.
           maxWorkers: Math.max(2, availableParallelism() - 1),
-          include: ['{apps,libs,lab,bench,test}/**/*.spec.ts', 'scripts/**/*.spec.mjs'],
+          include: ['{apps,libs,lab,bench,test}/**/*.spec.ts', 'scripts/**/*.spec.{ts,mjs}'],
           exclude: ['**/node_modules/**', '**/*.system.spec.{ts,mjs}', 'test/packages/**'],
         },
       },
@@ -56,7 +56,7 @@ export default defineConfig({
           hookTimeout: 120_000,
           // These specs mostly wait for real programs, so more workers than CPUs pay off.
           maxWorkers: 4,
-          include: ['{apps,libs,lab,bench,test}/**/*.system.spec.ts', 'scripts/**/*.system.spec.mjs'],
+          include: ['{apps,libs,lab,bench,test}/**/*.system.spec.ts', 'scripts/**/*.system.spec.{ts,mjs}'],
         },
       },
       {

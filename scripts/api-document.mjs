@@ -2,9 +2,11 @@
 // only reports whether both are up to date.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { ensureBuilt } from './lib/ensure-built.mjs';
 import { PROJECT, Refusal } from './lib/project.mjs';
+import { useShippedNode } from './lib/runtime/use-shipped-node.mjs';
 
+await useShippedNode();
+const { ensureBuilt } = await import('./lib/ensure-built.mjs');
 try {
   await ensureBuilt();
 } catch (error) {

@@ -1,6 +1,6 @@
-import { refuseOldNode } from './lib/node-version.mjs';
+import { useShippedNode } from './lib/runtime/use-shipped-node.mjs';
 
-refuseOldNode();
+await useShippedNode();
 const { ensureBuilt } = await import('./lib/ensure-built.mjs');
 const { Refusal } = await import('./lib/project.mjs');
 try {

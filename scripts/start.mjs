@@ -1,5 +1,5 @@
-import { refuseOldNode } from './lib/node-version.mjs';
+import { useShippedNode } from './lib/runtime/use-shipped-node.mjs';
 
-refuseOldNode();
+await useShippedNode();
 const { start } = await import('./lib/start.mjs');
 await start(process.argv.slice(2));

@@ -1,6 +1,6 @@
-import { refuseOldNode } from './lib/node-version.mjs';
+import { useShippedNode } from './lib/runtime/use-shipped-node.mjs';
 
-refuseOldNode();
+await useShippedNode();
 const { runProgram } = await import('./lib/run-program.mjs');
 const { INSTALL } = await import('./lib/packages.mjs');
 await runProgram({

@@ -1,5 +1,5 @@
-import { refuseOldNode } from './lib/node-version.mjs';
+import { useShippedNode } from './lib/runtime/use-shipped-node.mjs';
 
-refuseOldNode();
+await useShippedNode();
 const { runTests } = await import('./lib/test/run-tests.mjs');
 process.exitCode = await runTests(process.argv.slice(2));

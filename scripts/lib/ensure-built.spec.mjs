@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
@@ -16,6 +16,7 @@ beforeAll(() => {
   mkdirSync(join(clone, 'bin'));
   const npm = '#!/bin/sh\necho "npm $1, packing: [$npm_package_resolved], dry run: [$npm_config_dry_run]"\nexit 1\n';
   writeFileSync(join(clone, 'bin/npm'), npm, { mode: 0o755 });
+  symlinkSync(process.execPath, join(clone, 'bin/node'));
 });
 afterAll(() => rmSync(clone, { recursive: true }));
 

@@ -73,6 +73,12 @@ export function run(program, args, options = {}) {
   });
 }
 
+/** Runs a program in a directory, and refuses with the end of its output if it fails. */
+export async function mustRun(program, args, cwd) {
+  const { status, output } = await run(program, args, { cwd, timeoutMs: 600_000 });
+  if (status !== 0) throw new Refusal(`${program} ${args.join(' ')} failed:\n${tail(output)}`);
+}
+
 /** Stops every program that `run` started, and prevents new ones from starting. */
 export function endAll(signal = 'SIGTERM') {
   isEnding = true;

@@ -2,6 +2,7 @@ import { mkdir, readdir, rm, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { USUAL_PHP_EXTENSIONS } from '#libs/contracts';
 import { LocalPrograms, mustRun, Runner } from '../index.js';
+import { BUILD_ENVIRONMENT } from './build-environment.js';
 import { findNspawn, inRoot, provideRoot, type Say } from './debian-root.js';
 import type { Base } from './machine.js';
 import { INSTALL_STATE, PROJECT, type Wishes } from './wishes.js';
@@ -83,7 +84,7 @@ async function buildPackages(say: Say): Promise<string> {
   const out = join(INSTALL_STATE, 'packages');
   await rm(out, { recursive: true, force: true });
   const argv = [process.execPath, 'scripts/package.mjs', '--out', out];
-  await mustRun(host, argv, { cwd: PROJECT, timeoutMs: 10 * MINUTE_MS });
+  await mustRun(host, argv, { cwd: PROJECT, env: BUILD_ENVIRONMENT, timeoutMs: 10 * MINUTE_MS });
   return out;
 }
 

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LocalPrograms, mustRun, Runner } from '../index.js';
+import { BUILD_ENVIRONMENT } from './build-environment.js';
 import { INSTALL_STATE, PROJECT } from './wishes.js';
 
 const host = new Runner(new LocalPrograms());
@@ -32,7 +33,7 @@ async function buildRelease(release: string, target: string): Promise<void> {
   const checkout = `${target}-build`;
   await rm(checkout, { recursive: true, force: true });
   await mkdir(checkout, { recursive: true });
-  const options = { cwd: checkout, timeoutMs: BUILD_TIMEOUT_MS };
+  const options = { cwd: checkout, env: BUILD_ENVIRONMENT, timeoutMs: BUILD_TIMEOUT_MS };
   await mustRun(host, ['git', 'clone', '--quiet', '--shared', '--no-checkout', PROJECT, '.'], options);
   await mustRun(host, ['git', 'checkout', '--quiet', commit], options);
   await mustRun(host, [process.execPath, 'scripts/package.mjs', '--out', 'packages'], options);

@@ -2,20 +2,15 @@ import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'nod
 import { basename, dirname, join } from 'node:path';
 import { run } from '../process.mjs';
 import { PROJECT } from '../project.mjs';
+import { NODE, provideNode } from '../runtime/provide-node.mjs';
 import { locked, npmPackage } from './npm-package.mjs';
 
 /** Maps Debian's architecture names to npm's. */
 export const PROCESSORS = { amd64: 'x64', arm64: 'arm64' };
 
-const NODE = JSON.parse(readFileSync(join(PROJECT, 'packaging/node.json'), 'utf8'));
 const VERSION = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8')).version;
 const BUNDLES = join(PROJECT, 'dist/bundle');
 const LIBRARY = 'usr/lib/directorate';
-
-const nodeFor = (processor) => {
-  const name = `node-linux-${processor}`;
-  return { name, version: NODE.version, integrity: NODE.integrity[name] };
-};
 
 const koffiModules = (processor) => ['koffi', `@koromix/koffi-linux-${processor}`];
 /** The architecture-specific native modules that each program needs beside its bundle. */
@@ -27,7 +22,7 @@ const MODULES = {
 /** Downloads everything that this host's packages contain, so that building them needs no network. */
 export async function fetchContents() {
   const modules = [...Object.values(PROCESSORS).flatMap(MODULES.agent), ...MODULES.manager(process.arch)];
-  await Promise.all([nodeFor(process.arch), ...[...new Set(modules)].map(locked)].map(npmPackage));
+  await Promise.all([provideNode(process.arch), ...[...new Set(modules)].map(locked).map(npmPackage)]);
 }
 
 /**
@@ -38,9 +33,11 @@ export const PACKAGES = {
   'directorate-runtime': {
     version: `${NODE.version}+${VERSION}`,
     async fill(root, processor) {
-      const node = await npmPackage(nodeFor(processor));
-      put(join(node, 'bin/node'), root, `${LIBRARY}/runtime/node`);
-      document(root, 'directorate-runtime', [join(node, 'LICENSE')]);
+      const { directory, source } = await provideNode(processor);
+      put(join(directory, 'bin/node'), root, `${LIBRARY}/runtime/node`);
+      document(root, 'directorate-runtime', [join(directory, 'LICENSE')]);
+      const record = `Kind: ${source.kind}\nFile: ${source.file}\nChecksum: ${source.checksum}\n`;
+      write(root, 'usr/share/doc/directorate-runtime/node-source', record);
     },
   },
   'directorate-cli': {

@@ -1,12 +1,13 @@
 import { copyFile } from 'node:fs/promises';
 import { LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
 import { expect } from '../../../lab/src/checks/expect.js';
+import { BUILD_ENVIRONMENT } from '../../../lab/src/install/build-environment.js';
 import { CA_FILE, type Chapter } from '../../../lab/src/install/installation.js';
 import { Machine } from '../../../lab/src/install/machine.js';
 import { block, command } from '../manual.js';
 import { untilSucceeds } from '../../../lab/src/install/until-succeeds.js';
 import { PROJECT } from '../../../lab/src/install/wishes.js';
-import { BUILD_LIMIT_MS, ENVIRONMENT } from './npm.js';
+import { BUILD_LIMIT_MS } from './npm.js';
 
 const [ADD_USER = '', BUILD = '', SET_UP = ''] = block('adduser --system');
 const RUN_REDIS = command('redis-server /etc/directorate/redis.conf');
@@ -31,7 +32,7 @@ export const checkout: Chapter = {
     // The machines cannot reach the npm registry, so the host builds on the machine's disk.
     await mustRun(host, ['sh', '-c', BUILD], {
       cwd: machine.file(DIRECTORY),
-      env: ENVIRONMENT,
+      env: BUILD_ENVIRONMENT,
       timeoutMs: BUILD_LIMIT_MS,
     });
     const output = await machine.run(`cd ${DIRECTORY} && ${SET_UP}`);

@@ -1,6 +1,7 @@
 import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
+import { BUILD_ENVIRONMENT } from '../../../lab/src/install/build-environment.js';
 import { expect, expectEqual } from '../../../lab/src/checks/expect.js';
 import { CA_FILE, type Chapter, PASSWORD } from '../../../lab/src/install/installation.js';
 import { command } from '../manual.js';
@@ -13,12 +14,6 @@ const LIMIT_MS = 900_000;
 /** The time limit for the build, which includes npm installing all build dependencies. */
 export const BUILD_LIMIT_MS = 2_400_000;
 const host = new Runner(new LocalPrograms());
-/** Passes on this host's settings for proxies, certificates and the npm registry. */
-export const ENVIRONMENT = Object.fromEntries(
-  Object.entries(process.env).filter((entry): entry is [string, string] =>
-    /^(npm_config_|node_extra_|ssl_|https?_proxy|no_proxy)/i.test(entry[0]),
-  ),
-);
 
 /** npm clones, builds and packs the repository. Without a prefix it would install into the enclosing project. */
 async function installFromRepository(): Promise<void> {
@@ -26,7 +21,7 @@ async function installFromRepository(): Promise<void> {
   await rm(folder, { recursive: true, force: true });
   await mkdir(folder, { recursive: true });
   const install = ['npm', 'install', '--prefix', folder, `git+file://${PROJECT.replace(/\/$/, '')}`];
-  await mustRun(host, install, { cwd: folder, env: ENVIRONMENT, timeoutMs: BUILD_LIMIT_MS });
+  await mustRun(host, install, { cwd: folder, env: BUILD_ENVIRONMENT, timeoutMs: BUILD_LIMIT_MS });
   const first = async (...argv: [string, string]): Promise<string> =>
     (await mustRun(host, [join(folder, 'node_modules/.bin', argv[0]), argv[1]], { cwd: folder })).trim();
   const { version } = JSON.parse(await readFile(join(PROJECT, 'package.json'), 'utf8')) as { version: string };
@@ -44,12 +39,12 @@ export const npm: Chapter = {
     await mkdir(folder, { recursive: true });
     await mustRun(host, [...PACK().split(' '), '--pack-destination', folder], {
       cwd: PROJECT,
-      env: ENVIRONMENT,
+      env: BUILD_ENVIRONMENT,
       timeoutMs: LIMIT_MS,
     });
     const [archive = ''] = await readdir(folder);
     const install = [...INSTALL().split(' '), '--prefix', folder, join(folder, archive)];
-    await mustRun(host, install, { cwd: folder, env: ENVIRONMENT, timeoutMs: LIMIT_MS });
+    await mustRun(host, install, { cwd: folder, env: BUILD_ENVIRONMENT, timeoutMs: LIMIT_MS });
     const size = Number.parseInt(
       await mustRun(host, ['du', '--summarize', '--block-size=MB', join(folder, 'lib')]),
       10,
