@@ -297,6 +297,15 @@ export const ONE_ADDRESS = [
   ...['swaks', 'python3'].map((name) => ({ package: name, anyOf: [`/usr/bin/${name}`] })),
 ];
 
+/** The packages of the Debian 13 root. The host needs none of them. */
+export const IN_DEBIAN_13 = [
+  ...[...ALWAYS, ...SITES, ...UPLOADS, ...DNS, ...MAIL, RSYNC]
+    .map((one) => one.package)
+    .filter((name) => name !== 'postgresql'),
+  // For Node.js
+  'libatomic1',
+];
+
 /** The programs that the benchmarks compare against, and the lab packages that they need. */
 export const BENCH = [
   KEEPALIVED,

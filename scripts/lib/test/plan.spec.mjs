@@ -11,9 +11,9 @@ import { GATE_UNITS } from './gate.mjs';
 import { parseOptions } from './options.mjs';
 import { listEarlyPackages, planTests } from './plan.mjs';
 import { QUICK_TIERS, UNIT_TIERS } from './tiers.mjs';
-import { listPureSpecs, listSpecUnits } from './units.mjs';
+import { listDebian13Units, listPureSpecs, listSpecUnits, ON_DEBIAN_13 } from './units.mjs';
 
-const units = [...listSpecUnits(), ...listProgramUnits()];
+const units = [...listSpecUnits(), ...listDebian13Units(), ...listProgramUnits()];
 const history = { head: 'new', isCurrent: (commit) => commit === 'new', findAge: () => undefined };
 const past = (more) => ({ past: { ledger: {}, history, changedFiles: [], ...more } });
 const plan = (args, context) => planTests(parseOptions(args), { units, isRoot: true, ...context });
@@ -67,6 +67,12 @@ describe(planTests.name, () => {
     expect(plan(['--scope', 'changed'], past())).toEqual({ tiers: [], candidates: [], skipped: [] });
   });
 
+  it('runs the system specs of changed mail code on Debian 13 too, in test:changed', () => {
+    const changed = plan(['--scope', 'changed'], past({ changedFiles: ['apps/node-agent/src/mail/mail.part.ts'] }));
+    const spec = 'apps/node-agent/src/mail/mail.system.spec.ts';
+    expect(ids(changed)).toEqual(expect.arrayContaining([spec, `debian-13:${spec}`]));
+  });
+
   it('says why a tier is skipped', () => {
     const gate = plan(['--skip', 'e2e'], { isRoot: false });
     expect(gate.skipped).toEqual([
@@ -104,6 +110,10 @@ describe('the units', () => {
     expect(units.flatMap(({ needs }) => needs).filter((id) => !known.includes(id))).toEqual([]);
     const paths = new Set(units.flatMap(({ file, covers }) => [file, ...covers]));
     expect([...paths].filter((path) => !existsSync(join(PROJECT, path)))).toEqual([]);
+  });
+
+  it.each(ON_DEBIAN_13)('include a spec of %s on Debian 13', (directory) => {
+    expect(listDebian13Units().some(({ file }) => file.startsWith(`${directory}/`))).toBe(true);
   });
 });
 

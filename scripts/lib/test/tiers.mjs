@@ -1,4 +1,5 @@
 // @ts-check
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fetchContents } from '../package/contents.mjs';
 import {
@@ -9,6 +10,7 @@ import {
   ETCD,
   FIREWALLS,
   GUEST,
+  IN_DEBIAN_13,
   INSTALL,
   KEEPALIVED,
   LAB,
@@ -59,10 +61,13 @@ import { inOwnNetwork } from './own-network.mjs';
 /** @type {(...args: string[]) => string[]} */
 const node = (...args) => [process.execPath, '--enable-source-maps', ...args];
 
-/** @param {string} project */
-function vitest(project) {
+/**
+ * @param {string} project
+ * @param {string} [suite] The directory in `test` whose reporter passes on the results.
+ */
+function vitest(project, suite = 'units') {
   const report = join(STATE, 'log', `vitest-${project}.json`);
-  const reporters = ['default', 'json', './dist/test/units/vitest-reporter.js'].map((name) => `--reporter=${name}`);
+  const reporters = ['default', 'json', `./dist/test/${suite}/vitest-reporter.js`].map((name) => `--reporter=${name}`);
   return {
     command: [bin('vitest'), '--run', '--project', project, ...reporters, `--outputFile.json=${report}`],
     report,
@@ -77,6 +82,7 @@ const depcruise = (config, ...more) => [bin('depcruise'), '--config', config, 'a
 const scenarios = { needsRoot: true, count: countScenarios, progress: /^ *[\d.]+ s +([✓✗] .*)$/ };
 const system = vitest('system');
 const e2e = vitest('e2e');
+const debian13 = vitest('system', 'debian-13');
 
 /** @type {Tier} */
 export const PURE_SPECS = {
@@ -158,6 +164,19 @@ export const UNIT_TIERS = [
     command: withoutLeftovers(inOwnNetwork(e2e.command)),
     setupSeconds: 40,
     typicalSeconds: 50,
+    workers: 4,
+    timeoutMinutes: 90,
+  },
+  {
+    name: 'debian-13',
+    what: 'the system specs of sandboxes, shells, the page cache and mail, in a Debian 13 root',
+    packages: INSTALL,
+    needsRoot: true,
+    ...debian13,
+    command: node('dist/test/debian-13/run.js', IN_DEBIAN_13.join(','), ...inOwnNetwork(debian13.command)),
+    // Only the first run makes the root.
+    setupSeconds: existsSync(join(STATE, 'install/trixie-specs')) ? 15 : 420,
+    typicalSeconds: 60,
     workers: 4,
     timeoutMinutes: 90,
   },

@@ -39,6 +39,30 @@ export function listSpecUnits() {
   });
 }
 
+/** The features whose system specs also run on Debian 13, where their servers differ most from those of Debian 12. */
+export const ON_DEBIAN_13 = [
+  ...['mail', 'site-imports/mail', 'sites/page-cache', 'sites/sandbox', 'sites/sendmail', 'sites/shell'].map(
+    (directory) => `apps/node-agent/src/${directory}`,
+  ),
+  'libs/host/src/sandbox',
+  'libs/host/src/sites',
+  'libs/mail',
+];
+
+/** @returns {Unit[]} */
+export function listDebian13Units() {
+  const tier = 'debian-13';
+  return listSpecUnits()
+    .filter((unit) => unit.tier === 'system' && isWithin(unit.file, ON_DEBIAN_13))
+    .map((unit) => ({
+      ...unit,
+      id: `${tier}:${unit.id}`,
+      tier,
+      group: tier,
+      covers: [...unit.covers, `test/${tier}`],
+    }));
+}
+
 /**
  * Lists every unit, cheapest tier first. The project must be built.
  *
@@ -51,6 +75,7 @@ export async function listUnits() {
   return [
     ...specs.filter(({ tier }) => tier !== 'e2e'),
     ...specs.filter(({ tier }) => tier === 'e2e'),
+    ...listDebian13Units(),
     ...listProgramUnits(),
   ];
 }

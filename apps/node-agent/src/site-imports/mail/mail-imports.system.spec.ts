@@ -118,27 +118,33 @@ describe.runIf(process.getuid?.() === 0)('imports of mail', { timeout: 480_000 }
       expect(await rig.listFolders(name, 'LSUB')).toContain('INBOX.later');
     });
 
-    it.runIf(form === 'archive')('adds nothing from a truncated archive', async () => {
-      await addToInbox(14, 'cut off');
-      pack();
-      await truncate(`${top()}.tar.gz`, (await readFile(`${top()}.tar.gz`)).length - 60);
-      await expect(rig.mail.commands['mail.import-cpanel'](order())).rejects.toThrow(/unexpected end|Unexpected EOF/i);
-      expect(await listSubjects(name)).not.toContain('cut off');
-    });
+    if (form === 'archive') {
+      it('adds nothing from a truncated archive', async () => {
+        await addToInbox(14, 'cut off');
+        pack();
+        await truncate(`${top()}.tar.gz`, (await readFile(`${top()}.tar.gz`)).length - 60);
+        await expect(rig.mail.commands['mail.import-cpanel'](order())).rejects.toThrow(
+          /unexpected end|Unexpected EOF/i,
+        );
+        expect(await listSubjects(name)).not.toContain('cut off');
+      });
+    }
 
-    it.runIf(form === 'directory')('keeps the UIDs if a message has arrived before the first import', async () => {
-      await rig.setMailboxes({ early: { layout: 'cpanel' } });
-      await rig.imap('early', append('INBOX', 'early bird'));
-      execFileSync('cp', ['-a', inBackup(''), inBackup('../early')]);
-      await rig.mail.commands['mail.import-cpanel']({ ...order(), addresses: [`early@${DOMAIN}`] });
-      expect(await rig.listMessages('early')).toEqual([
-        VALIDITY,
-        '7 seven',
-        `12 twelve ${SEEN}`,
-        '13 arrived there',
-        '100014 early bird',
-      ]);
-    });
+    if (form === 'directory') {
+      it('keeps the UIDs if a message has arrived before the first import', async () => {
+        await rig.setMailboxes({ early: { layout: 'cpanel' } });
+        await rig.imap('early', append('INBOX', 'early bird'));
+        execFileSync('cp', ['-a', inBackup(''), inBackup('../early')]);
+        await rig.mail.commands['mail.import-cpanel']({ ...order(), addresses: [`early@${DOMAIN}`] });
+        expect(await rig.listMessages('early')).toEqual([
+          VALIDITY,
+          '7 seven',
+          `12 twelve ${SEEN}`,
+          '13 arrived there',
+          '100014 early bird',
+        ]);
+      });
+    }
   });
 
   it('fails on a full disk, leaves no part of a message, and continues later', async () => {
