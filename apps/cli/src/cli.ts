@@ -1,4 +1,5 @@
 import { Command, Help, Option } from 'commander';
+import { VERSION } from '#libs/config';
 import { addAccounts } from './commands/accounts/accounts.js';
 import { addPlans } from './commands/accounts/plans.js';
 import { addAddressProviders } from './commands/load-balancing/address-providers.js';
@@ -55,7 +56,6 @@ import { renderExamples } from './help/find-examples.js';
 import { FORMATS } from './output/printer.js';
 import { Session, type CliWorld, type GlobalOptions, type SessionOf } from './session.js';
 import { addVerbAliases } from './verbs.js';
-import { VERSION } from './version.js';
 
 const HELP_FOOTER = `
 Exit status:

@@ -1,14 +1,13 @@
 import { readFileSync } from 'node:fs';
 import type { Command } from 'commander';
 import { createApiClient, unwrap, type ApiClient, type Schemas } from '#libs/api-client';
-import { readCliConfig, type CliConfig, type Environment } from '#libs/config';
+import { readCliConfig, type CliConfig, type Environment, VERSION } from '#libs/config';
 import { DomainError, messageOf } from '#libs/errors';
 import { showCurl } from './curl.js';
 import { UsageError } from './exit-codes.js';
 import { followOperation } from './follow.js';
 import { Printer, type Format, type Streams } from './output/printer.js';
 import type { Prompt } from './prompt.js';
-import { VERSION } from './version.js';
 
 /** The options that every command accepts. */
 export interface GlobalOptions {

@@ -6,11 +6,11 @@ import {
   readManagerConfig,
   readPairOrder,
   withPairDatabase,
+  VERSION,
 } from '#libs/config';
 import { DomainError, messageOf } from '#libs/errors';
 import { trimMemoryRegularly } from '#libs/memory';
 import { tuneHeap } from './heap-settings.js';
-import { VERSION } from './platform/documentation/version.js';
 
 const USAGE = `directorate-manager: runs and maintains the manager of a Directorate cluster
 

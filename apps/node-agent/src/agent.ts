@@ -1,3 +1,4 @@
+import { VERSION } from '#libs/config';
 import { messageOf } from '#libs/errors';
 import type { CommandExecutor } from './commands/command-executor.js';
 import type { CommandJournal } from './commands/command-journal.js';
@@ -19,7 +20,6 @@ import type { Reporter } from './reports/reporter.js';
 import type { Listeners } from './shared/listeners.js';
 import type { Log } from './shared/log.js';
 import type { StateDirectory } from './shared/state-directory.js';
-import { AGENT_VERSION } from './version.js';
 
 export interface AgentParts {
   readonly directory: StateDirectory;
@@ -72,7 +72,7 @@ export class Agent {
         event: 'agent-started',
         severity: 'info',
         subject: 'node agent',
-        message: `Version ${AGENT_VERSION} started`,
+        message: `Version ${VERSION} started`,
         steps: [],
       });
     }
@@ -85,7 +85,7 @@ export class Agent {
     if (parts.page !== null) await parts.listeners.open(parts.page);
     if (parts.identity.member()?.isLeaving === true) void this.resumeLeave();
     const { nodeId, member } = parts.identity.get();
-    const about = { version: AGENT_VERSION, nodeId, memberOf: member?.clusterId ?? null };
+    const about = { version: VERSION, nodeId, memberOf: member?.clusterId ?? null };
     const isReachable = parts.listeners.failures().every(({ subject }) => subject !== parts.joinServer.name);
     if (isReachable) parts.log.info('the agent is ready', about);
     else parts.log.error('the agent is running, but no manager can reach it', about);

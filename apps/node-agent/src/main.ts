@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { parseArgs } from 'node:util';
-import { processEnvironment, readAgentConfig } from '#libs/config';
+import { processEnvironment, readAgentConfig, VERSION } from '#libs/config';
 import { messageOf } from '#libs/errors';
 import { createLinuxHost, isUnitRestarting, startServiceWatchdog } from '#libs/host';
 import { findingText } from '#libs/installation';
@@ -23,9 +23,8 @@ import { voteAlone } from './cli/vote-alone.js';
 import { composeAgent } from './compose.js';
 import { systemClock } from './shared/clock.js';
 import { Log } from './shared/log.js';
-import { AGENT_VERSION } from './version.js';
 
-const USAGE = `directorate-agent ${AGENT_VERSION}: the node agent of a Directorate cluster
+const USAGE = `directorate-agent ${VERSION}: the node agent of a Directorate cluster
 
   directorate-agent run                 run the agent until SIGTERM; the kernel keeps handling traffic afterwards;
                                         SIGUSR2 stops it for a restart, so that its writer roles stay here
@@ -60,7 +59,7 @@ _SERVICES_DIR, _HOSTED_DATA, _SOCKET, _BACKUP_TO and others in docs/backup.md, a
 const WORDS: Readonly<Record<string, number>> = { ask: 1, import: 2, restore: 1 };
 
 async function main(args: readonly string[]): Promise<number> {
-  if (['version', '-V', '-v'].includes(args[0] ?? '')) return print(`${AGENT_VERSION}\n`);
+  if (['version', '-V', '-v'].includes(args[0] ?? '')) return print(`${VERSION}\n`);
   const { values, positionals } = parseArgs({
     args: [...args],
     allowPositionals: true,
@@ -83,7 +82,7 @@ async function main(args: readonly string[]): Promise<number> {
     },
   });
   const [command = '', ...rest] = positionals;
-  if (values.version === true) return print(`${AGENT_VERSION}\n`);
+  if (values.version === true) return print(`${VERSION}\n`);
   if (values.help === true || command === 'help') return print(USAGE);
   const isKnown = [
     'run',

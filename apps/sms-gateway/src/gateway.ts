@@ -1,5 +1,6 @@
 import { Logger, type LoggerService } from '@nestjs/common';
 import { dirname, join } from 'node:path';
+import { VERSION } from '#libs/config';
 import { type ObservedSmsGateway, SMS_PORTS, SHUTDOWN_NOTICES } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { Complaints } from '#libs/nest-kit';
@@ -22,7 +23,6 @@ import { MessageStore } from './spool/message-store.js';
 import { NodeLock } from './node-lock.js';
 import { OutageMode } from './outage-mode.js';
 import { Spool } from './spool/spool.js';
-import { GATEWAY_VERSION } from './version.js';
 import type { Health } from './http/health.controller.js';
 
 const BEAT_MS = 1000;
@@ -284,7 +284,7 @@ export class Gateway {
     const { refusal } = this;
     return {
       at: now.toISOString(),
-      version: GATEWAY_VERSION,
+      version: VERSION,
       links,
       state: this.isDraining ? 'draining' : refusal === null ? 'serving' : 'refusing',
       detail: (refusal ?? 'The gateway is accepting messages.').slice(0, 300),

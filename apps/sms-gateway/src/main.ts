@@ -1,10 +1,10 @@
 #!/usr/bin/env node
 import 'reflect-metadata';
 import { Logger } from '@nestjs/common';
+import { VERSION } from '#libs/config';
 import { messageOf } from '#libs/errors';
 import { createLogger, NestLogger } from '#libs/nest-kit';
 import { Gateway } from './gateway.js';
-import { GATEWAY_VERSION } from './version.js';
 
 const USAGE =
   'usage: sms-gateway FILE\n\nThe agent of a node with the role sms writes the file and runs this program.\n';
@@ -16,7 +16,7 @@ if (path === undefined) {
 }
 const asksForVersion = ['--version', '-V', '-v', 'version'].includes(path);
 if (asksForVersion || ['--help', '-h', 'help'].includes(path)) {
-  process.stdout.write(asksForVersion ? `${GATEWAY_VERSION}\n` : USAGE);
+  process.stdout.write(asksForVersion ? `${VERSION}\n` : USAGE);
   process.exit(0);
 }
 const logger = new NestLogger(createLogger('sms-gateway', 'info'));

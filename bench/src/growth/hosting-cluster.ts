@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Redis } from 'ioredis';
+import { VERSION } from '#libs/config';
 import { isLaterEntry, KNOWN_SECTIONS } from '#libs/contracts';
-import { AGENT_VERSION } from '../../../apps/node-agent/src/version.js';
 import type { BenchManager } from '../panel/bench-manager.js';
 import { copyObjects, createFirstObjects, JOBS_PER_SITE } from './owned-objects.js';
 import { SimulatedAgent, type SimulatedNode } from './simulated-agent.js';
@@ -135,7 +135,7 @@ export class HostingCluster {
   private async addNode(node: SimulatedNode, phase: number): Promise<void> {
     const addresses = [{ address: node.address, prefixLength: 16 }];
     const links = [{ device: 'eth0', mac: null, mtu: 1500, addresses }];
-    const facts = { hostname: node.name, agentVersion: AGENT_VERSION, sections: KNOWN_SECTIONS, links };
+    const facts = { hostname: node.name, agentVersion: VERSION, sections: KNOWN_SECTIONS, links };
     await this.manager.database.query(
       `INSERT INTO machine (id, revision, name, roles, state, hostname, addresses, agent_port, joined_at, facts)
        VALUES ($1, 1, $2, $3, 'member', $2, $4, 7480, now(), $5)`,

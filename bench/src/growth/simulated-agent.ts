@@ -1,5 +1,6 @@
 import { Worker } from 'bullmq';
 import type { Redis } from 'ioredis';
+import { VERSION } from '#libs/config';
 import {
   COMMAND_QUEUE,
   KNOWN_SECTIONS,
@@ -22,7 +23,6 @@ import { HeldLists } from '../../../apps/node-agent/src/machine-state/held-lists
 import { UsagePace } from '../../../apps/node-agent/src/reports/usage-pace.js';
 import { CommandRefused } from '../../../apps/node-agent/src/shared/command-errors.js';
 import { SiteReports } from '../../../apps/node-agent/src/sites/site-reports.js';
-import { AGENT_VERSION } from '../../../apps/node-agent/src/version.js';
 
 export interface SimulatedNode {
   readonly id: string;
@@ -138,7 +138,7 @@ export class SimulatedAgent {
     return {
       kind: 'machine',
       at: now(),
-      agentVersion: AGENT_VERSION,
+      agentVersion: VERSION,
       bootId: node.name,
       hostname: node.name,
       kernelRelease: '6.1.0',

@@ -16,3 +16,4 @@ export {
 } from './pair-order.js';
 export type { RedisEndpoint, RedisTls } from './redis-url.js';
 export type { Place } from './store-url.js';
+export { VERSION } from './version.js';

@@ -5,7 +5,7 @@ import { createServer, type Server } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { json } from 'node:stream/consumers';
 import { ulid } from 'ulid';
-import { pairOrderFile } from '#libs/config';
+import { pairOrderFile, VERSION } from '#libs/config';
 import {
   type CheckResult,
   type CommandEnvelope,
@@ -22,7 +22,6 @@ import { createKeyAndCsr, createSelfSigned } from '#libs/pki';
 import type { HostingPlan } from '../../../apps/manager/src/setup/hosting-plan.js';
 import { TrafficCollector } from '../../../apps/manager/src/sites/logs/traffic-collector.js';
 import { EndpointCalls } from '../../../apps/manager/src/nodes/following/endpoint-calls.js';
-import { AGENT_VERSION } from '../../../apps/node-agent/src/version.js';
 import { HandMachine } from '../harness/hand-machine.js';
 import { TestManager } from '../harness/manager.js';
 import { reportOf } from '../harness/reports.js';
@@ -139,7 +138,7 @@ export class PlayedServer {
     const { node, installed, world } = this;
     if (node === undefined) return;
     const abilities = {
-      agentVersion: AGENT_VERSION,
+      agentVersion: VERSION,
       hasEtcd: installed.has('voter'),
       hasDrbd: installed.has('store-replica'),
     };
@@ -216,7 +215,7 @@ export class PlayedServer {
     if (path === JOIN_PATHS.csr) return { csrPem: (await createKeyAndCsr({ machineId: nodeId })).csrPem };
     if (path === JOIN_PATHS.enrol) return this.enrol(body as Enrolment);
     const system = {
-      agentVersion: AGENT_VERSION,
+      agentVersion: VERSION,
       protocolVersion: 1,
       kernelRelease: '6.1.0',
       osName: 'Debian',
@@ -232,7 +231,7 @@ export class PlayedServer {
     await getManager().query(`UPDATE machine SET addresses = addresses - 0 WHERE id = '${machineId}'`);
     const machine = new HandMachine(machineId, this.hostname, redis.password, stores, clusterId);
     const node = await KeepingNode.connect(machine, this.address, arbiter);
-    const manager = { clusterId, version: AGENT_VERSION, ports: [7443], isStandingBy: false };
+    const manager = { clusterId, version: VERSION, ports: [7443], isStandingBy: false };
     node.results.set('manager-pair.examine', { obstacles: [], manager, postgres: '15', freeBytes: 30 * GIB });
     node.resources = {
       processors: 2,

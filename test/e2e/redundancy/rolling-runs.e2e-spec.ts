@@ -1,8 +1,8 @@
 import pg from 'pg';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { VERSION } from '#libs/config';
 import type { Schemas } from '#libs/api-client';
 import { settle } from '../../../apps/manager/src/manager-backup/restore/former-database.js';
-import { VERSION } from '../../../apps/manager/src/platform/documentation/version.js';
 import { TestCluster } from '../harness/cluster.js';
 import { PlayedDirector } from '../harness/played-director.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';

@@ -1,8 +1,8 @@
 import { createPublicKey, X509Certificate } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { VERSION } from '#libs/config';
 import type { Schemas } from '#libs/api-client';
 import { type MachineState, machineState, SFTP_PORT } from '#libs/contracts';
-import { AGENT_VERSION } from '../../../apps/node-agent/src/version.js';
 import type { ApiClient } from '../harness/api-client.js';
 import { TestDatabase } from '../harness/database.js';
 import { TestManager } from '../harness/manager.js';
@@ -113,7 +113,7 @@ describe.each(CASES)('the sites of release %s, with today’s manager and agent'
     cleanups.push(() => manager.stop());
     client = manager.stranger().with(release.facts.token);
     const readStatus = async () => (await findNamed<Schemas['NodeView']>('/nodes', 'web-1')).status;
-    await expect.poll(readStatus, PATIENT).toMatchObject({ agentVersion: AGENT_VERSION });
+    await expect.poll(readStatus, PATIENT).toMatchObject({ agentVersion: VERSION });
     await directorate('dns', 'add-record', 'blog', 'blog.example', 'new', 'A', '198.51.100.82');
     await expect.poll(() => resolveSecurely('new.blog.example'), PATIENT).toMatch(/fully validated.*198\.51\.100\.82/s);
     const zone = await findNamed<Schemas['DnsZoneView']>('/dns-zones', 'blog.example');

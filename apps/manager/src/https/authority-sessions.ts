@@ -1,10 +1,10 @@
 import { setMaxListeners } from 'node:events';
 import { Injectable } from '@nestjs/common';
+import { VERSION } from '#libs/config';
 import { AcmeError, AcmeSession } from '#libs/acme';
 import { messageOf } from '#libs/errors';
 import { Clock } from '../platform/config/clock.js';
 import { Transactor } from '../platform/database/transactor.js';
-import { VERSION } from '../platform/documentation/version.js';
 import { SEALED } from '../platform/secrets/seal-mark.js';
 import { SecretCipher } from '../platform/secrets/secret-cipher.js';
 import { AcmeAccount } from './acme-account.js';

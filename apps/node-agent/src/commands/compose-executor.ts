@@ -1,8 +1,8 @@
+import { VERSION } from '#libs/config';
 import { simulateInstall } from '#libs/host';
 import type { CoreContext } from '../context.js';
 import type { Feature } from '../feature.js';
 import { type PackageSets, findMissingOfSets, findMissingPackages } from '../machine/missing-packages.js';
-import { AGENT_VERSION } from '../version.js';
 import { CommandExecutor } from './command-executor.js';
 import type { CommandHandlers } from './command-handlers.js';
 import type { PackageParts } from './install-packages.js';
@@ -29,7 +29,7 @@ export function composeExecutor(context: CoreContext, parts: ExecutorParts): Com
     findConflicts: async (names) => (await simulateInstall(host.commands, names)).conflicts,
     restartPhp,
   };
-  const system = new SystemCommands({ system: host.system, bootId, agentVersion: AGENT_VERSION, clock });
+  const system = new SystemCommands({ system: host.system, bootId, agentVersion: VERSION, clock });
   return new CommandExecutor({
     journal,
     identity,

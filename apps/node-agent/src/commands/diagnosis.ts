@@ -1,3 +1,4 @@
+import { VERSION } from '#libs/config';
 import type { IpvsService } from '#libs/domain';
 import { messageOf } from '#libs/errors';
 import type { Host } from '#libs/host';
@@ -8,7 +9,6 @@ import type { Reconciler } from '../machine-state/reconciler.js';
 import type { MachineFacts } from '../machine/machine-facts.js';
 import type { QueueStatus } from '../queue/queue-connection.js';
 import type { Clock } from '../shared/clock.js';
-import { AGENT_VERSION } from '../version.js';
 
 export interface DiagnosisOptions {
   readonly host: Host;
@@ -37,7 +37,7 @@ export class Diagnosis {
     const network = await host.network.observe([]).catch((error: unknown) => ({ fault: messageOf(error) }));
     return {
       at: clock.now().toISOString(),
-      agent: { version: AGENT_VERSION, node: process.version, pid: process.pid, memory: process.memoryUsage.rss() },
+      agent: { version: VERSION, node: process.version, pid: process.pid, memory: process.memoryUsage.rss() },
       machine,
       member:
         member === null

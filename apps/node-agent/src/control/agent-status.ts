@@ -1,5 +1,5 @@
+import { VERSION } from '#libs/config';
 import type { RestartNeeded } from '#libs/contracts';
-import { AGENT_VERSION } from '../version.js';
 import type { IdentityStore } from '../identity/identity.store.js';
 import type { CopyCheck } from '../identity/copy-check.js';
 import type { DocumentStore } from '../machine-state/document.store.js';
@@ -42,7 +42,7 @@ export interface AgentStatus {
 export function storedStatus(identity: IdentityStore, documents: DocumentStore): AgentStatus {
   const { nodeId, epoch, member } = identity.get();
   return {
-    version: AGENT_VERSION,
+    version: VERSION,
     pid: null,
     nodeId,
     member:

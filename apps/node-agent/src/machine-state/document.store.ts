@@ -1,10 +1,10 @@
+import { VERSION } from '#libs/config';
 import { type ListEdits, machineState, type MachineState } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { CommandRefused } from '../shared/command-errors.js';
 import type { Log, LogFields } from '../shared/log.js';
 import type { StateDirectory } from '../shared/state-directory.js';
 import { Mutex } from '../shared/mutex.js';
-import { AGENT_VERSION } from '../version.js';
 import { HeldLists } from './held-lists.js';
 
 const FILE = 'machine-state.json';
@@ -32,7 +32,7 @@ export class DocumentStore {
       const stored = JSON.parse(text) as { readonly storedBy?: string };
       this.document = machineState.parse(stored);
       // Another release has dropped the fields that it did not know, so its lists are no base for edits.
-      if (stored.storedBy === AGENT_VERSION) this.lists.remember(this.document);
+      if (stored.storedBy === VERSION) this.lists.remember(this.document);
     } catch (error) {
       this.log.error('the stored document cannot be read; the node is left unchanged', { error: messageOf(error) });
     }
@@ -73,7 +73,7 @@ export class DocumentStore {
         `Revision ${next.revision} of epoch ${next.epoch} is older than revision ${known.revision} of epoch ${known.epoch}, which is applied here`,
       );
     }
-    const stored = next.listHashes === undefined ? next : { ...next, storedBy: AGENT_VERSION };
+    const stored = next.listHashes === undefined ? next : { ...next, storedBy: VERSION };
     await this.folder.write(FILE, JSON.stringify(stored));
     this.lists.remember(next);
     this.document = next;

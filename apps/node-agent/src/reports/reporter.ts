@@ -1,3 +1,4 @@
+import { VERSION } from '#libs/config';
 import {
   isDeviceName,
   KNOWN_SECTIONS,
@@ -19,7 +20,6 @@ import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import { oneLine } from '../shared/one-line.js';
 import { WakeableLoop } from '../shared/wakeable-loop.js';
-import { AGENT_VERSION } from '../version.js';
 import { reportedProgress } from './machine-report.js';
 import type { ReportOutbox } from './report-outbox.js';
 import { UsagePace } from './usage-pace.js';
@@ -153,7 +153,7 @@ export class Reporter {
     return {
       kind: 'machine',
       at: clock.now().toISOString(),
-      agentVersion: AGENT_VERSION,
+      agentVersion: VERSION,
       bootId: machine.bootId,
       hostname: machine.hostname,
       kernelRelease: machine.kernelRelease,

@@ -1,9 +1,8 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { MANAGER_SETTINGS, processEnvironment } from '#libs/config';
+import { MANAGER_SETTINGS, processEnvironment, VERSION } from '#libs/config';
 import { findingText } from '#libs/errors';
 import { Clock } from '../../platform/config/clock.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
-import { VERSION } from '../../platform/documentation/version.js';
 import { OwnChecks } from '../checks/own-checks.js';
 import { RunningProcess } from '../process/running-process.js';
 import { DiagnosisText, secretsOf } from './diagnosis-text.js';

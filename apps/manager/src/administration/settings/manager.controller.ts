@@ -1,12 +1,12 @@
 import { Body, Controller, Delete, Get, Patch, Put, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
+import { VERSION } from '#libs/config';
 import { answerStored } from '../../changes/answer.js';
 import type { ChangeResult } from '../../changes/changes.service.js';
 import { ClusterCertificates } from '../../fleet/certificates/cluster-certificates.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { CurrentActor, RequireScope } from '../../platform/actor/auth.decorators.js';
-import { VERSION } from '../../platform/documentation/version.js';
 import { ChangeQuery } from '../../platform/http/bodies/change.dto.js';
 import { etagOf, IfMatch, type Precondition } from '../../platform/http/headers/etag.js';
 import { Changes, Refuses, Shows } from '../../platform/http/openapi.js';

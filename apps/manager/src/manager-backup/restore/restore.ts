@@ -1,13 +1,12 @@
 import { type FileHandle, open } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import type pg from 'pg';
-import type { ManagerConfig } from '#libs/config';
+import { type ManagerConfig, VERSION } from '#libs/config';
 import { DomainError, messageOf } from '#libs/errors';
 import { loadDump, ownerOf } from '#libs/installation';
 import { MIGRATIONS } from '../../../../../migrations/index.js';
 import { hasCluster, withDatabase } from '../../installation/database.js';
 import type { Site } from '../../installation/site.js';
-import { VERSION } from '../../platform/documentation/version.js';
 import { type BackupFiles, splitContent } from '../file/backup-content.js';
 import { type OpenedBackup, readFrames } from '../file/backup-frames.js';
 import { type BackupHead, HEAD_MAX, readHead } from '../file/backup-head.js';

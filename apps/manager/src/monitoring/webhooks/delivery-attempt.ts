@@ -1,11 +1,11 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { VERSION } from '#libs/config';
 import { messageOf } from '#libs/errors';
 import { post, type PostAnswer, resolveTarget } from '#libs/notify';
 import { Clock } from '../../platform/config/clock.js';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
-import { VERSION } from '../../platform/documentation/version.js';
 import { DeliveryRepository } from './delivery.repository.js';
 import { pauseAfter } from './retry.js';
 import { activeSecrets, signedHeaders } from './signing.js';

@@ -1,9 +1,9 @@
 import type { INestApplication } from '@nestjs/common';
 import { DocumentBuilder, type OpenAPIObject, SwaggerModule } from '@nestjs/swagger';
+import { VERSION } from '#libs/config';
 import { namedSchemas } from '../schemas/named-schemas.js';
 import { withConventions } from './conventions.js';
 import { withPlainPatterns } from './plain-patterns.js';
-import { VERSION } from './version.js';
 import { withSharedResponses } from './shared-responses.js';
 
 const DESCRIPTION = `The complete API of Directorate. The panel and the CLI use it too.

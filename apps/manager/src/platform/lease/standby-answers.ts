@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import type { RequestListener } from 'node:http';
+import { VERSION } from '#libs/config';
 import { DomainError } from '#libs/errors';
-import { VERSION } from '../documentation/version.js';
 import { problemOf } from '#libs/nest-kit';
 import { PAGE_CSS } from '../pages/assets/page-style.js';
 import { ICON_SVG } from '../pages/assets/icon.js';

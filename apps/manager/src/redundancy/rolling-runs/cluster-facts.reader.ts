@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { VERSION } from '#libs/config';
 import { canonicalAddress } from '#libs/domain';
 import { activeDirectorOfAddress, directorsForAddress } from '../../fleet/machine-documents/active-director.js';
 import type { ClusterView, ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
@@ -9,7 +10,6 @@ import { serverStatusIn } from '../../fleet/observations/observed-status.js';
 import type { ConsequenceView } from '../../nodes/outages/consequence.dto.js';
 import { ShutdownForecasts } from '../../nodes/outages/shutdown-forecasts.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import { VERSION } from '../../platform/documentation/version.js';
 import type { WriterRoleView } from '../roles/api/writer-role.dto.js';
 import { RoleStatus } from '../roles/status/role-status.js';
 import { roleViews } from '../roles/status/role-views.js';

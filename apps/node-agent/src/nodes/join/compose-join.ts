@@ -1,4 +1,4 @@
-import type { AgentConfig } from '#libs/config';
+import { type AgentConfig, VERSION } from '#libs/config';
 import type { Host } from '#libs/host';
 import { createSelfSigned } from '#libs/pki';
 import type { IdentityStore } from '../../identity/identity.store.js';
@@ -8,7 +8,6 @@ import { segmentDevice, type MachineFacts } from '../../machine/machine-facts.js
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import type { StateDirectory } from '../../shared/state-directory.js';
-import { AGENT_VERSION } from '../../version.js';
 import { runChecks, type JoinCheck } from './checks/check.js';
 import { kernelModulesCheck } from './checks/kernel-modules.check.js';
 import { agentVersionCheck, diskCheck, hostedDataCheck, membershipCheck, portsCheck } from './checks/machine.checks.js';
@@ -125,7 +124,7 @@ function joinChecks({ config, host, identity }: JoinParts): JoinCheck[] {
     virtualIpConflictCheck(host.network),
     diskCheck(config.stateDir),
     portsCheck(config.port),
-    agentVersionCheck(AGENT_VERSION),
+    agentVersionCheck(VERSION),
     hostedDataCheck(config.hostedData),
     membershipCheck(() => identity.member()),
   ];

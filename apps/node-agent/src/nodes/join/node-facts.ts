@@ -1,10 +1,10 @@
 import { arch } from 'node:os';
+import { VERSION } from '#libs/config';
 import { JOIN_PROTOCOL_VERSION, type NodeFacts } from '#libs/contracts';
 import type { NetworkPort } from '#libs/host';
 import type { IdentityStore } from '../../identity/identity.store.js';
 import type { MachineFacts } from '../../machine/machine-facts.js';
 import type { Clock } from '../../shared/clock.js';
-import { AGENT_VERSION } from '../../version.js';
 
 /** The facts that a manager asks for before it adds the node. */
 export async function nodeFacts(
@@ -17,7 +17,7 @@ export async function nodeFacts(
   return {
     nodeId: identity.get().nodeId,
     hostname: machine.hostname,
-    agentVersion: AGENT_VERSION,
+    agentVersion: VERSION,
     protocolVersion: JOIN_PROTOCOL_VERSION,
     kernelRelease: machine.kernelRelease,
     osName: machine.osName,

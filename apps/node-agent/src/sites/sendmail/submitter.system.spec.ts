@@ -3,6 +3,7 @@ import { chmod, mkdir, mkdtemp, readdir, readFile, rename, rm, utimes, writeFile
 import { Readable } from 'node:stream';
 import { ulid } from 'ulid';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { VERSION } from '#libs/config';
 import type { MailSection, ServedMailRelay, ServedSite } from '#libs/contracts';
 import {
   type CommandRunner,
@@ -16,7 +17,6 @@ import { systemClock } from '../../shared/clock.js';
 import { asSiteUser } from '../../shared/site-user.js';
 import { StateDirectory } from '../../shared/state-directory.js';
 import { ADDRESSES, MailWorld } from '../../testing/mail-world.js';
-import { AGENT_VERSION } from '../../version.js';
 import { SitePortsPart } from '../sandbox/site-ports.part.js';
 import { SmtpRedirectPart, SUBMITTER_PORT } from './smtp-redirect.part.js';
 
@@ -110,7 +110,7 @@ describe.runIf(process.getuid?.() === 0)('the mail submitter of a node', { timeo
     const [directory, document] = [
       new StateDirectory(`${root}/agent`),
       {
-        agentVersion: AGENT_VERSION,
+        agentVersion: VERSION,
         sections: { sites: { served }, mail: MAIL, clusterPorts: { addresses: [], ports: [], open: [] } },
       },
     ];

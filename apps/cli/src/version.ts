@@ -1,2 +1,0 @@
-/** The version of this program. */
-export const VERSION = '0.5.0';
