@@ -43,7 +43,7 @@ export class IdempotencyService extends BackgroundLoop {
 
   constructor(
     private readonly transactor: Transactor,
-    private readonly running: RunningChanges,
+    private readonly changes: RunningChanges,
     private readonly clock: Clock,
   ) {
     super(CLEANING_MS);
@@ -71,7 +71,7 @@ export class IdempotencyService extends BackgroundLoop {
     };
     try {
       // This is the first write of a change, so it is the one that waits if the database stalls.
-      return await this.running.track(() => this.transactor.run((tx) => this.claimIn(tx, identity, begin)));
+      return await this.changes.track(() => this.transactor.run((tx) => this.claimIn(tx, identity, begin)));
     } catch (error) {
       for (const name of begun) this.atWork.delete(name);
       throw error;
@@ -117,7 +117,7 @@ export class IdempotencyService extends BackgroundLoop {
 
   async answered({ actorId, key }: RequestIdentity, answer: StoredAnswer): Promise<void> {
     const record = { state: 'answered', ...answer } as const;
-    await this.running.track(() => this.transactor.reader.update(IdempotencyEntity, { actorId, key }, record));
+    await this.changes.track(() => this.transactor.reader.update(IdempotencyEntity, { actorId, key }, record));
   }
 
   /** Releases the key of a request that changed nothing, so that it can be retried. */
