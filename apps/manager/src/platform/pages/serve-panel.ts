@@ -1,20 +1,11 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { extname, join, relative, sep } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { FastifyInstance } from 'fastify';
 import { DomainError } from '#libs/errors';
 import { besideProgram } from './beside-program.js';
+import { listBuiltFiles } from './built-files.js';
 import { CODINGS, type CodedFile, sendCoded } from './coded-file.js';
 
-const TYPES: Readonly<Record<string, string>> = {
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript; charset=utf-8',
-  '.css': 'text/css; charset=utf-8',
-  '.md': 'text/markdown; charset=utf-8',
-  '.svg': 'image/svg+xml',
-  '.png': 'image/png',
-  '.jpg': 'image/jpeg',
-  '.woff2': 'font/woff2',
-};
 const PREFIX = '/panel/';
 const START = 'index.html';
 /** Built assets can be cached forever, because their names change with their content. */
@@ -28,14 +19,10 @@ export const builtPanel = (): string | null => besideProgram(['panel', '../panel
 /** Loads all built files into memory, keyed by URL path, so that requests never read from disk. */
 function readPanel(directory: string | null): ReadonlyMap<string, CodedFile> {
   if (directory === null || !existsSync(join(directory, START))) return new Map();
-  const entries = readdirSync(directory, { withFileTypes: true, recursive: true });
-  const paths = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
   return new Map(
-    paths
-      .filter((path) => !CODINGS.some(({ suffix }) => path.endsWith(suffix)))
-      .map((path) => {
-        const name = relative(directory, path).split(sep).join('/');
-        const type = TYPES[extname(path)] ?? 'application/octet-stream';
+    listBuiltFiles(directory)
+      .filter(({ path }) => !CODINGS.some(({ suffix }) => path.endsWith(suffix)))
+      .map(({ name, path, type }) => {
         const coded = CODINGS.filter(({ suffix }) => existsSync(`${path}${suffix}`)).map(
           (coding) => [coding.name, readFileSync(`${path}${coding.suffix}`)] as const,
         );
