@@ -1,5 +1,6 @@
 // A few patterns are enough for formatted files, and are much faster than a Markdown parser.
 import { posix } from 'node:path';
+import GithubSlugger from 'github-slugger';
 
 const EXTERNAL = /^[a-z][a-z0-9+.-]*:|^\/\//i;
 const CODE_BLOCK = /^ *(`{3,})[^]*?^ *\1$/gm;
@@ -10,18 +11,10 @@ const LINK = /\]\(([^)\s]+)[^)]*\)|^\[[^\]\n]+\]: (\S+)|\b(?:href|src|srcset)="(
 
 const blankOut = (text) => text.replaceAll(/[^\n]/g, ' ');
 
-/** Builds the anchors as GitHub does: punctuation is dropped, and a repeated heading gets a number. */
+/** Builds the anchors as GitHub and the manual's site do. */
 function listAnchors(text) {
-  const counts = new Map();
-  return [...text.matchAll(HEADING)].map(([, title]) => {
-    const anchor = title
-      .toLowerCase()
-      .replaceAll(/\]\([^)]*\)|[^\p{L}\p{N}_ -]/gu, '')
-      .replaceAll(' ', '-');
-    const count = counts.get(anchor) ?? 0;
-    counts.set(anchor, count + 1);
-    return count === 0 ? anchor : `${anchor}-${count}`;
-  });
+  const slugger = new GithubSlugger();
+  return [...text.matchAll(HEADING)].map(([, title]) => slugger.slug(title.replaceAll(/\]\([^)]*\)/g, '')));
 }
 
 /** Returns the anchors of a Markdown file, and its relative links with their targets as paths in the project. */

@@ -107,6 +107,8 @@ describe.runIf(process.getuid?.() === 0)('the Debian packages', () => {
         (await send(new Request(`http://localhost${path}`, { headers }))).text();
       await expect.poll(() => get('/livez').catch(() => ''), { timeout: 60_000, interval: 200 }).not.toBe('');
       expect(await get('/panel/')).toContain('<script');
+      expect(await get('/manual/')).toContain('Directorate manual');
+      expect(await get('/manual/assets/search-entries.js')).toContain('backup.html#');
       expect(await get('/api/docs/swagger-ui.css')).toContain('.swagger-ui');
       // Validation rules that one input class inherits from another are looked up at run time.
       const { token } = JSON.parse(await start(env, 'directorate-manager', 'token', 'monitoring')) as { token: string };

@@ -24,6 +24,7 @@ import { openApiDocument } from './platform/documentation/openapi-document.js';
 import { measureRequests, ProcessMetrics } from './monitoring/metrics/process-metrics.js';
 import { Transactor } from './platform/database/transactor.js';
 import { offerOwnerWording } from './sites/owner-wording/owner-wording.js';
+import { findBuiltManual, serveManual } from './platform/pages/serve-manual.js';
 import { servePages } from './platform/pages/serve-pages.js';
 import { builtPanel, servePanel } from './platform/pages/serve-panel.js';
 
@@ -57,6 +58,7 @@ export async function createApp(config: ManagerConfig, logger?: LoggerService): 
   answerOptions(fastify);
   acceptWholeObjects(fastify);
   servePanel(fastify, config.panelDir ?? builtPanel());
+  serveManual(fastify, findBuiltManual());
   servePages(fastify, () => JSON.stringify(openApiDocument(app)));
   app.useGlobalPipes(new StrictValidationPipe());
   app.useGlobalInterceptors(new FieldsInterceptor(), new LinkHeaderInterceptor());

@@ -10,6 +10,7 @@ export const PROCESSORS = { amd64: 'x64', arm64: 'arm64' };
 
 const VERSION = JSON.parse(readFileSync(join(PROJECT, 'package.json'), 'utf8')).version;
 const BUNDLES = join(PROJECT, 'dist/bundle');
+const MANUAL = join(PROJECT, 'dist/manual');
 const LIBRARY = 'usr/lib/directorate';
 
 const koffiModules = (processor) => ['koffi', `@koromix/koffi-linux-${processor}`];
@@ -72,6 +73,8 @@ export const PACKAGES = {
       put(join(BUNDLES, 'manager.mjs'), root, `${LIBRARY}/manager/manager.mjs`);
       put(join(BUNDLES, 'swagger-ui'), root, `${LIBRARY}/manager/swagger-ui`);
       put(join(PROJECT, 'dist/panel'), root, `${LIBRARY}/manager/panel`);
+      put(MANUAL, root, `${LIBRARY}/manager/manual`);
+      link('../../../lib/directorate/manager/manual', root, 'usr/share/doc/directorate-manager/manual');
       for (const name of MODULES.manager(processor)) await addModule(root, 'manager', name);
       // Debian ships redis-server and redis-check-rdb as one binary, which chooses its mode by the name under which it
       // is run. The redis-server package provides such a link in /usr/bin, but that package would also start a second,
@@ -86,7 +89,7 @@ export const PACKAGES = {
       const packages = join(root, 'usr/share/directorate/packages');
       mkdirSync(packages, { recursive: true });
       for (const architecture of Object.keys(PROCESSORS)) await make('directorate-agent', architecture, packages);
-      document(root, 'directorate-manager', [join(BUNDLES, 'manager.licenses.txt')]);
+      document(root, 'directorate-manager', [join(BUNDLES, 'manager.licenses.txt'), join(MANUAL, 'licenses.txt')]);
     },
   },
 };

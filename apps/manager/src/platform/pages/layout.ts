@@ -26,7 +26,7 @@ ${scripts.map((source) => `<script src="${escapeHtml(source)}" defer></script>`)
 <body>
 <header class="bar">
 <a class="brand" href="/"><img src="/assets/icon.svg" alt="" width="28" height="28"><span>Directorate</span></a>
-<nav aria-label="Documentation"><a href="/api/docs">API</a><a href="/problems">Problems</a></nav>
+<nav aria-label="Documentation"><a href="/manual/">Manual</a><a href="/api/docs">API</a><a href="/problems">Problems</a></nav>
 </header>
 <main>
 ${main}
