@@ -31,6 +31,7 @@ import { GuideBanner } from './guide-banner.js';
 import { LiveLabel } from './live-label.js';
 import { KitBanner } from './kit-banner.js';
 import { LostBanner } from './lost-banner.js';
+import { ManualLink } from './manual-link.js';
 import { MainNavigation, Views } from './navigation-links.js';
 import { isCustomerPage } from './navigation.js';
 import { OperationsButton } from './operations-button.js';
@@ -87,6 +88,7 @@ function PageFrame(): ReactElement {
               </span>
             </>
           )}
+          <ManualLink />
           <Contained>
             <UserButton />
           </Contained>

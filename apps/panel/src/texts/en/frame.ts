@@ -55,6 +55,8 @@ export const frame = {
     theme: { label: 'Appearance', auto: 'System default', light: 'Light', dark: 'Dark' },
     account: 'My account',
     logOut: 'Log out',
+    manual: 'Manual',
+    manualSection: 'Manual for this page (opens in a new tab)',
     apiDocs: 'API documentation',
   },
   nav: {

@@ -1,6 +1,7 @@
 import { Button, Card, CardBody, CardFooter, CardTitle } from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
 import { texts } from '../../../texts/index.js';
+import { LOGIN_SECTION } from '../../../ui/manual-sections.js';
 import { ForgotPasswordForm } from './forgot-password.js';
 import { LoginForm } from './login-form.js';
 
@@ -16,6 +17,9 @@ export function LoginPage(): ReactElement {
         <CardFooter>
           <Button variant="link" isBlock onClick={() => setForgotten(!isForgotten)}>
             {isForgotten ? texts.passwordReset.back : texts.passwordReset.forgot}
+          </Button>
+          <Button variant="link" isBlock component="a" href={`/manual/${LOGIN_SECTION}`}>
+            {texts.shell.manual}
           </Button>
         </CardFooter>
       </Card>
