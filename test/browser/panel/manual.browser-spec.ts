@@ -156,7 +156,7 @@ describe("the panel's link to the manual", () => {
 
   it("leads a site's owner to the page for owners, in a new tab", async () => {
     await logInAs(page, 'shop', 'a password of their own');
-    await page.getByRole('heading', { name: 'shop.example' }).waitFor();
+    await page.getByRole('heading', { name: 'shop.example', level: 1 }).waitFor();
     await navigate(`/sites/${siteId}/cron`);
     await expect.poll(readHelpLink).toBe('/manual/sites.html#cron-jobs');
     await navigate(`/sites/${siteId}/backups`);
