@@ -1,5 +1,6 @@
 # enter-root.sh ROOT WORK NODE CHECKOUT STATE COMMAND…: runs the command in the checkout, with ROOT as the file system.
 # What the command changes in ROOT goes to WORK. It needs mount and process namespaces of its own.
+set -eu
 root=$1 work=$2 node=$3 checkout=$4 state=$5
 shift 5
 cd "$work"

@@ -17,7 +17,7 @@ await mkdir(work);
 const places = [root, work, process.execPath, PROJECT, dirname(INSTALL_STATE)];
 const { status } = spawnSync(
   'unshare',
-  ['--mount', '--pid', '--fork', '--', 'sh', '-euc', ENTER_ROOT, 'sh', ...places, ...command],
+  ['--mount', '--pid', '--fork', '--', 'sh', '-c', ENTER_ROOT, 'sh', ...places, ...command],
   { stdio: 'inherit', env: { ...process.env, PATH, HOME: '/root', TMPDIR: undefined } },
 );
 await rm(work, { recursive: true });

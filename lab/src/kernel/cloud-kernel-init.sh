@@ -1,5 +1,6 @@
 #!/bin/busybox sh
 # The first process of a guest that uses the kernel's features. It prints "works: NAME" for each that does.
+# shellcheck shell=dash
 /bin/busybox mkdir -p /applets /dev /proc /sys /run/lock /var/lib/nfs /var/lib/drbd /store /mnt /www /etc /tmp
 /bin/busybox --install -s /applets
 export PATH=/usr/sbin:/usr/bin:/applets

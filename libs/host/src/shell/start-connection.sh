@@ -8,6 +8,7 @@ program='@PROGRAM@'
 if [ "$1" != --unshared ]; then exec /usr/bin/unshare --mount --propagation slave "$0" --unshared "$@"; fi
 shift
 # systemd removes this directory when the node's own SSH server stops.
+# shellcheck disable=SC2174 # /run exists. -p only allows that another connection is faster.
 [ -d /run/sshd ] || /usr/bin/mkdir -p -m 0755 /run/sshd
 # nscd would answer with the node's users.
 [ ! -d /run/nscd ] || /usr/bin/mount --no-mtab --bind "$run/empty" /run/nscd

@@ -1,5 +1,5 @@
--- Keeps rspamd from downloading the maps of rspamd.com, unless the admin has chosen its services. Which modules name such
--- maps depends on the version, and most of them fall back to a file of the package.
+-- Keeps rspamd from downloading the maps of rspamd.com, unless the admin has chosen its services. Which modules name
+-- such maps depends on the version, and most of them fall back to a file of the package.
 local settings = rspamd_config:get_all_opt('directorate')
 
 local function replace_urls(value)

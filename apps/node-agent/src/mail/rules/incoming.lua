@@ -26,7 +26,9 @@ function incoming.check(task, message)
 end
 
 -- rspamd 3.4 hashes two or more earlier seals in the wrong order. The versions that do not also set this variable.
-local function can_seal(task) return #(task:cache_get('arc-seals') or {}) < 2 or task:cache_get('arc-authres') ~= nil end
+local function can_seal(task)
+  return #(task:cache_get('arc-seals') or {}) < 2 or task:cache_get('arc-authres') ~= nil
+end
 
 -- Runs after the check of DMARC, and before rspamd adds its ARC seal.
 function incoming.authenticate(task, message)

@@ -1,5 +1,6 @@
 # Runs on the former server, and prints the `part` of the dump of `database`, or the result of `statements`.
 # If `user` is empty, the login's own settings are used. The password is in MYSQL_PWD, which no process list shows.
+: "${database:?}" "${part?}" "${statements?}" "${user?}" "${host?}" "${with_programs?}"
 PATH=$PATH:/usr/local/bin:/usr/bin:/bin:/usr/local/mysql/bin
 program=$(command -v mariadb-dump || command -v mysqldump) || { echo 'mysqldump is not installed there.' >&2; exit 3; }
 set --

@@ -1,5 +1,6 @@
 # Runs on the former server, and only reads. The variable `account` names the user. Prints the name and the text of each
 # setting, each after a zero byte, under the name that it has in a cPanel backup. What the login may not read is left out.
+: "${account:?}"
 PATH=$PATH:/usr/local/bin:/usr/bin:/bin:/usr/sbin:/usr/local/mysql/bin
 
 begin() { printf '\000%s\000' "$1"; }
@@ -33,6 +34,7 @@ for file in "/var/cpanel/userdata/$account"/*; do
   show "userdata/$name" "$file"
   show "apache_tls/$name" "/var/cpanel/ssl/apache_tls/$name/combined"
 done
+# shellcheck disable=SC2013 # The pattern allows only one word on a line.
 for domain in $(sed -n 's/^DNS[0-9]*=\([A-Za-z0-9_.-]*\)$/\1/p' "/var/cpanel/users/$account" 2>/dev/null); do
   show "dnszones/$domain.db" "/var/named/$domain.db"
   show "va/$domain" "/etc/valiases/$domain"

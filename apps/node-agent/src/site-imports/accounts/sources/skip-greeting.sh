@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Runs a command by SSH, and drops what the login's shell prints before it, which would corrupt a dump or the protocol of
 # rsync(1). Arguments: the configuration of ssh(1), `yes` or `no` for compression, the host, and the command.
 config=$1 compression=$2 host=$3
