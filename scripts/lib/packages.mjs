@@ -68,6 +68,14 @@ const SERVICES = [
   'varnish.service',
 ];
 
+/** The static checks of Lua, PHP, Python and shell. */
+export const LINTERS = [
+  { package: 'lua-check', anyOf: ['/usr/bin/luacheck'] },
+  { package: 'php-cli', anyOf: ['/usr/bin/php'] },
+  { package: 'pyflakes3', anyOf: ['/usr/bin/pyflakes3'] },
+  { package: 'shellcheck', anyOf: ['/usr/bin/shellcheck'] },
+];
+
 /** The browser for the panel's tests. */
 export const BROWSER = [{ package: 'chromium', anyOf: ['/usr/bin/chromium'] }];
 

@@ -7,6 +7,8 @@
  * @type {readonly string[]}
  */
 export const GATE_UNITS = [
+  // The static checks that need Debian packages
+  'languages',
   // The data and the clients of earlier releases
   'test/e2e/releases/backups.e2e-spec.ts',
   'test/e2e/releases/calls.e2e-spec.ts',

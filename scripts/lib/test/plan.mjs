@@ -105,5 +105,5 @@ export function planTests(options, { units, isRoot, past }) {
  */
 export function listEarlyPackages({ scope, only, skip, isDryRun }, isRoot) {
   if (scope !== 'gate' || only !== undefined || skip.length > 0 || isDryRun || !isRoot) return null;
-  return [...new Set(['e2e', 'lab', 'system'].flatMap((tier) => findTier({ tier }).packages))];
+  return [...new Set(['languages', 'e2e', 'lab', 'system'].flatMap((tier) => findTier({ tier }).packages))];
 }

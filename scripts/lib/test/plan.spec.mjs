@@ -11,9 +11,9 @@ import { GATE_UNITS } from './gate.mjs';
 import { parseOptions } from './options.mjs';
 import { listEarlyPackages, planTests } from './plan.mjs';
 import { QUICK_TIERS, UNIT_TIERS } from './tiers.mjs';
-import { listDebian13Units, listPureSpecs, listSpecUnits, ON_DEBIAN_13 } from './units.mjs';
+import { listDebian13Units, listPureSpecs, listSourceUnits, listSpecUnits, ON_DEBIAN_13 } from './units.mjs';
 
-const units = [...listSpecUnits(), ...listDebian13Units(), ...listProgramUnits()];
+const units = [...listSourceUnits(), ...listProgramUnits()];
 const history = { head: 'new', isCurrent: (commit) => commit === 'new', findAge: () => undefined };
 const past = (more) => ({ past: { ledger: {}, history, changedFiles: [], ...more } });
 const plan = (args, context) => planTests(parseOptions(args), { units, isRoot: true, ...context });
@@ -72,6 +72,11 @@ describe(planTests.name, () => {
     const spec = 'apps/node-agent/src/mail/mail.system.spec.ts';
     expect(ids(changed)).toEqual(expect.arrayContaining([spec, `debian-13:${spec}`]));
   });
+
+  it.each(['apps/node-agent/src/mail/rules/srs.lua', 'packaging/directorate-agent/DEBIAN/postinst'])(
+    'lints a changed %s in test:changed',
+    (file) => expect(ids(plan(['--scope', 'changed'], past({ changedFiles: [file] })))).toContain('languages'),
+  );
 
   it('says why a tier is skipped', () => {
     const gate = plan(['--skip', 'e2e'], { isRoot: false });

@@ -14,6 +14,7 @@ import {
   INSTALL,
   KEEPALIVED,
   LAB,
+  LINTERS,
   MAIL,
   MANUAL,
   MODEMS,
@@ -120,6 +121,16 @@ export const QUICK_TIERS = [
  */
 export const UNIT_TIERS = [
   {
+    name: 'languages',
+    what: 'static checks of Lua, PHP, Python and shell',
+    packages: LINTERS,
+    isOneUnit: true,
+    command: node('scripts/check-languages.ts'),
+    setupSeconds: 0,
+    typicalSeconds: 10,
+    timeoutMinutes: 20,
+  },
+  {
     name: 'system',
     what: 'specs that need root or real programs',
     packages: [
@@ -134,6 +145,7 @@ export const UNIT_TIERS = [
       ...FIREWALLS,
       ...STORAGE,
       ...GUEST,
+      ...LINTERS,
       DRBD,
       ETCD,
       KEEPALIVED,

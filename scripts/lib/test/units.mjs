@@ -1,6 +1,7 @@
 // @ts-check
 import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { findPrograms } from '../languages/find-programs.ts';
 import { PROJECT } from '../project.mjs';
 import { sourceFiles } from '../sources.mjs';
 import { E2E_COVERS, PACKAGING } from './covers.mjs';
@@ -63,6 +64,28 @@ export function listDebian13Units() {
     }));
 }
 
+/** @returns {Unit} */
+function describeLanguageChecks() {
+  const [name, file] = ['languages', 'scripts/check-languages.ts'];
+  const covers = findPrograms(PROJECT).map((program) => program.file);
+  return { id: name, tier: name, name, group: name, file, covers, needs: [] };
+}
+
+/**
+ * Lists the units that are known without a build, cheapest tier first.
+ *
+ * @returns {Unit[]}
+ */
+export function listSourceUnits() {
+  const specs = listSpecUnits();
+  return [
+    describeLanguageChecks(),
+    ...specs.filter(({ tier }) => tier !== 'e2e'),
+    ...specs.filter(({ tier }) => tier === 'e2e'),
+    ...listDebian13Units(),
+  ];
+}
+
 /**
  * Lists every unit, cheapest tier first. The project must be built.
  *
@@ -71,13 +94,7 @@ export function listDebian13Units() {
 export async function listUnits() {
   /** @type {{ listProgramUnits: () => Unit[] }} */
   const { listProgramUnits } = await import(pathToFileURL(`${PROJECT}/dist/test/units/catalogue.js`).href);
-  const specs = listSpecUnits();
-  return [
-    ...specs.filter(({ tier }) => tier !== 'e2e'),
-    ...specs.filter(({ tier }) => tier === 'e2e'),
-    ...listDebian13Units(),
-    ...listProgramUnits(),
-  ];
+  return [...listSourceUnits(), ...listProgramUnits()];
 }
 
 /**
