@@ -74,6 +74,12 @@ describe.runIf(process.getuid?.() === 0)('the Debian packages', () => {
     }
   });
 
+  it('say where their Node.js came from, which is the version that runs this test', async () => {
+    const source = await readFile(join(root, 'usr/share/doc/directorate-runtime/node-source'), 'utf8');
+    expect(source).toMatch(/^Kind: (nodejs-archive|npm-package)\nFile: node-\S+\nChecksum: sha\d+\S{64,}\n$/);
+    expect(await start({}, '/usr/lib/directorate/runtime/node', '--version')).toBe(`${process.version}\n`);
+  });
+
   it('contain programs that start without any other file of the project', async () => {
     const { version } = JSON.parse(await readFile(join(PROJECT, 'package.json'), 'utf8')) as { version: string };
     expect(await start({}, 'directorate', '--version')).toBe(`${version}\n`);
