@@ -6211,7 +6211,7 @@ export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
         /** @enum {string} */
-        ErrorCode: "invalid-input" | "malformed-json" | "unauthenticated" | "second-factor-required" | "forgery-suspected" | "password-change-required" | "forbidden" | "not-found" | "method-not-allowed" | "not-acceptable" | "conflict" | "name-taken" | "address-in-use" | "service-exists" | "server-exists" | "cluster-not-set-up" | "already-set-up" | "node-already-member" | "node-of-another-cluster" | "node-not-member" | "node-busy" | "confirmation-required" | "blast-radius" | "revision-unconfirmed" | "capacity" | "idempotency-in-progress" | "precondition-failed" | "payload-too-large" | "unsupported-media-type" | "idempotency-mismatch" | "join-key-malformed" | "join-key-truncated" | "join-key-tampered" | "join-key-expired" | "join-key-used" | "join-key-foreign" | "join-key-version" | "node-test-failed" | "node-unreachable" | "unsupported-by-kernel" | "precondition-required" | "too-many-requests" | "internal" | "unavailable" | "command-failed" | "command-timeout";
+        ErrorCode: "invalid-input" | "malformed-json" | "unauthenticated" | "second-factor-required" | "forgery-suspected" | "password-change-required" | "forbidden" | "not-found" | "method-not-allowed" | "not-acceptable" | "conflict" | "name-taken" | "address-in-use" | "service-exists" | "server-exists" | "cluster-not-set-up" | "already-set-up" | "node-already-member" | "node-of-another-cluster" | "node-not-member" | "node-busy" | "confirmation-required" | "blast-radius" | "revision-unconfirmed" | "capacity" | "idempotency-in-progress" | "precondition-failed" | "payload-too-large" | "unsupported-media-type" | "idempotency-mismatch" | "encoding-required" | "join-key-malformed" | "join-key-truncated" | "join-key-tampered" | "join-key-expired" | "join-key-used" | "join-key-foreign" | "join-key-version" | "node-test-failed" | "node-unreachable" | "unsupported-by-kernel" | "precondition-required" | "too-many-requests" | "internal" | "unavailable" | "command-failed" | "command-timeout";
         ProblemFault: {
             /**
              * @description JSON Pointer into the body, or `/query/<name>`.
@@ -10023,12 +10023,19 @@ export interface components {
             /** @description What the import would do. Null if no source was given. */
             plan: components["schemas"]["ImportPlanView"] | null;
         };
+        /**
+         * @description The encoding of the names in a ZIP archive. Without it, an archive with names that are not UTF-8 is refused.
+         * @enum {string}
+         */
+        ZipEncoding: "cp437" | "cp850" | "cp852" | "cp775" | "cp857" | "cp737" | "cp866" | "cp862" | "windows-874" | "gbk" | "big5" | "shift_jis" | "euc-kr" | "windows-1250" | "windows-1251" | "windows-1252";
         ExamineImport: {
             /**
              * @description The web root: the directory in the source that holds the pages. Detected automatically if absent.
              * @example homedir/public_html
              */
             from?: string;
+            /** @description The encoding of the names in a ZIP archive. Without it, an archive with names that are not UTF-8 is refused. */
+            encoding?: components["schemas"]["ZipEncoding"];
             /**
              * @description The source to inspect. If absent, the available sources are only listed.
              * @example backup-shop.tar.gz
@@ -10041,6 +10048,8 @@ export interface components {
              * @example homedir/public_html
              */
             from?: string;
+            /** @description The encoding of the names in a ZIP archive. Without it, an archive with names that are not UTF-8 is refused. */
+            encoding?: components["schemas"]["ZipEncoding"];
             /**
              * @description Name of a directory or tar archive in the import directory.
              * @example backup-shop.tar.gz
@@ -10367,6 +10376,8 @@ export interface components {
              * @default false
              */
             replacesFiles?: boolean;
+            /** @description The encoding of the names in a ZIP archive. Without it, an archive with names that are not UTF-8 is refused. */
+            encoding?: components["schemas"]["ZipEncoding"];
         };
         TrustedProxyStatusView: {
             /** @description All trusted networks: those of the spec, and the downloaded or built-in ones. */
@@ -20213,6 +20224,15 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
+        /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. `node-unreachable`: The node cannot be reached. `encoding-required`: The encoding of the names in the archive must be chosen. */
+        IdempotencyMismatchOrNodeUnreachableOrEncodingRequired: {
+            headers: {
+                [name: string]: unknown;
+            };
+            content: {
+                "application/problem+json": components["schemas"]["Problem"];
+            };
+        };
         /** @description `idempotency-mismatch`: This Idempotency-Key was used with another request. `unsupported-by-kernel`: The node's kernel does not support this. */
         IdempotencyMismatchOrUnsupportedByKernel: {
             headers: {
@@ -27756,7 +27776,7 @@ export interface operations {
             409: components["responses"]["ConflictOrIdempotencyInProgress"];
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["IdempotencyMismatchOrNodeUnreachable"];
+            422: components["responses"]["IdempotencyMismatchOrNodeUnreachableOrEncodingRequired"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];
@@ -28917,7 +28937,7 @@ export interface operations {
             409: components["responses"]["ConflictOrIdempotencyInProgressOrNameTaken"];
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["IdempotencyMismatchOrNodeUnreachable"];
+            422: components["responses"]["IdempotencyMismatchOrNodeUnreachableOrEncodingRequired"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];

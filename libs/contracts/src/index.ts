@@ -39,6 +39,7 @@ export * from './site-php.js';
 export * from './site-requests.js';
 export * from './site-runs.js';
 export * from './site-files.js';
+export * from './zip-encodings.js';
 export * from './sites.js';
 export * from './challenges.js';
 export * from './cpanel.js';

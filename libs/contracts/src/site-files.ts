@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { id } from './values.js';
+import { zipEncoding } from './zip-encodings.js';
 
 /**
  * The manager upgrades a connection to this path of an agent for each action on files (ADR 0062):
@@ -47,7 +48,13 @@ export const fileOrder = z.discriminatedUnion('action', [
   z.object({ action: z.enum(['move', 'copy', 'pack']), paths, to: filePath }),
   z.object({ action: z.literal('remove'), paths }),
   z.object({ action: z.literal('set-mode'), paths, mode: fileMode, isRecursive: z.boolean() }),
-  z.object({ action: z.literal('unpack'), path: filePath, to: filePath, replacesFiles: z.boolean() }),
+  z.object({
+    action: z.literal('unpack'),
+    path: filePath,
+    to: filePath,
+    replacesFiles: z.boolean(),
+    encoding: zipEncoding.optional(),
+  }),
 ]);
 
 /** Without a site, the order is for the node's import directory. */
@@ -75,6 +82,8 @@ export const fileAnswer = z.object({
       /** After `unavailable`, another node may accept the request. */
       code: z.enum(['conflict', 'not-found', 'name-taken', 'precondition-failed', 'too-many-requests', 'unavailable']),
       message: z.string().transform((text) => text.slice(0, 1000)),
+      /** The order may succeed with another `encoding`. */
+      needsEncoding: z.boolean().optional(),
     })
     .optional(),
   listing: fileListing.optional(),

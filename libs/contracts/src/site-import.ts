@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { directoryName } from './storage.js';
 import { instant, line } from './values.js';
+import { zipEncoding } from './zip-encodings.js';
 
 const bytes = z.number().int().min(0);
 const domains = z.array(line(300)).max(100);
@@ -14,7 +15,12 @@ const source = z.string().regex(IMPORT_SOURCE, 'is not a valid name in the impor
 const pages = z.string().max(1000).regex(IMPORTED_PAGES, 'is not a valid directory inside a source');
 
 /** Requests a preview of an import. If `source` is null, the available sources are only listed. */
-export const importQuestion = z.strictObject({ domains, source: source.nullable(), from: pages.nullable() });
+export const importQuestion = z.strictObject({
+  domains,
+  source: source.nullable(),
+  from: pages.nullable(),
+  encoding: zipEncoding.optional(),
+});
 
 /** Requests the import of pages into a site. */
 export const siteImport = z.strictObject({
@@ -24,6 +30,7 @@ export const siteImport = z.strictObject({
   source,
   /** Null detects the directory automatically. */
   from: pages.nullable(),
+  encoding: zipEncoding.optional(),
   /** How much the site can still grow. Null if unknown. */
   roomBytes: bytes.nullable(),
 });

@@ -30,6 +30,7 @@ export const ERROR_CATALOGUE = {
   'payload-too-large': { status: 413, title: 'The body is too large' },
   'unsupported-media-type': { status: 415, title: 'This media type is not supported' },
   'idempotency-mismatch': { status: 422, title: 'This Idempotency-Key was used with another request' },
+  'encoding-required': { status: 422, title: 'The encoding of the names in the archive must be chosen' },
   'join-key-malformed': { status: 422, title: 'This does not look like a join key' },
   'join-key-truncated': { status: 422, title: 'The join key is truncated' },
   'join-key-tampered': { status: 422, title: 'The join key was altered' },

@@ -123,7 +123,7 @@ export { startByFork, type StartedProgram, signalGroup } from './command/start-p
 export { ADMIT_SESSION_SCRIPT, renderConnectionScript, START_SESSION_SCRIPT } from './shell/shell-scripts.js';
 export { findShellObstacle } from './shell/shell-trial.js';
 export { startSiteCommand } from './shell/site-command.js';
-export { type FileArea, startFileWorker } from './file-manager/file-worker.js';
+export { chooseNameOptions, type FileArea, startFileWorker } from './file-manager/file-worker.js';
 export { limitFileSize, SURVIVE_FILE_SIZE_LIMIT } from './processes/file-size-limit.js';
 export { hasHandledSignal } from './processes/signal-handlers.js';
 export { startServiceWatchdog } from './processes/service-watchdog.js';

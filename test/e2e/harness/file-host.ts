@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { KNOWN_SECTIONS, type MachineState, type ServedSite } from '#libs/contracts';
 import { createKeyAndCsr } from '#libs/pki';
 import { ClusterCertificates } from '../../../apps/manager/src/fleet/certificates/cluster-certificates.js';
+import { ObservationStore } from '../../../apps/manager/src/fleet/observations/observation-store.js';
 import { ImportDirectory } from '../../../apps/node-agent/src/shared/import-directory.js';
 import { FileActions } from '../../../apps/node-agent/src/sites/files/file-actions.js';
 import { WebRig } from '../../../apps/node-agent/src/testing/web-rig.js';
@@ -18,7 +19,7 @@ import { queueTls } from './queue-tls.js';
 
 export const OWNER_PASSWORD = 'a password of their own';
 const ONE_TIME = 'good for one login';
-const FACTS = { agentVersion: '0.4.0', sections: [...KNOWN_SECTIONS] };
+const FACTS = { agentVersion: '0.5.0', sections: [...KNOWN_SECTIONS] };
 const run = promisify(execFile);
 
 /** A manager with the site `shop` and its owner. The agent's file actions run in a real sandbox, on a 48 MiB store. */
@@ -29,6 +30,7 @@ export class FileHost {
   actions!: FileActions;
   server!: Server;
   private served: readonly ServedSite[] = [];
+  private facts = FACTS;
   private reporter: NodeJS.Timeout | undefined;
 
   private constructor(
@@ -58,6 +60,15 @@ export class FileHost {
   async clear(): Promise<void> {
     await run('find', [this.home, '-mindepth', '1', '-delete']);
     await this.shell('mkdir html');
+  }
+
+  /** Makes the node claim to run the agent of another release. */
+  async reportRelease(agentVersion: string): Promise<void> {
+    this.facts = { ...FACTS, agentVersion };
+    const heard = this.cluster.manager.app.get(ObservationStore, { strict: false });
+    await eventually('the report', 10_000, () =>
+      Promise.resolve(heard.getLatest(this.node.id)?.report.agentVersion === agentVersion),
+    );
   }
 
   async stop(): Promise<void> {
@@ -92,7 +103,7 @@ export class FileHost {
     await admin.put(`/users/${(user.body as { id: string }).id}/grants`, { items });
     this.owner = await manager.firstLogIn('owner', ONE_TIME, OWNER_PASSWORD);
     const sites = [{ id, state: 'serving' as const, detail: '', since: new Date().toISOString() }];
-    const report = (): Promise<void> => node.report(redis, node.machineReport({ ...FACTS, sites }));
+    const report = (): Promise<void> => node.report(redis, node.machineReport({ ...this.facts, sites }));
     this.reporter = setInterval(() => void report().catch(() => undefined), 500);
   }
 

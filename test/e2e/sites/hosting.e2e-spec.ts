@@ -59,6 +59,10 @@ async function join(name: string, role: 'storage' | 'app-server' | 'director', a
   await machine.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') told.set(machine.id, (payload as { state: MachineState }).state);
     if (type === 'site.import') return takeIn(payload as SiteImport, (how) => machine.answer(redis, commandId, how));
+    if (type === 'import.examine' && lacksEncoding(payload as ImportQuestion)) {
+      const error = { code: 'encoding-required', message: 'A name is not UTF-8.' };
+      return machine.answer(redis, commandId, { outcome: 'refused', error });
+    }
     const result =
       type === 'health.trial'
         ? triedBy(payload as CheckTrial)
@@ -112,6 +116,9 @@ async function takeIn(wanted: SiteImport, answer: (how: Partial<CommandOutcome>)
   if (wanted.source === 'large.tar') open.push(() => answer({ result }));
   else await answer({ result });
 }
+
+const lacksEncoding = ({ source, encoding }: ImportQuestion): boolean =>
+  source === 'shop.zip' && encoding === undefined;
 
 const readyFor = ({ source, from }: ImportQuestion): ImportAnswer => ({
   folder: '/srv/imports',
@@ -356,6 +363,18 @@ describe('the reports of nodes on stores and sites', () => {
         error: { message: expect.stringContaining('not look like a tar archive') as string },
       },
     });
+  });
+
+  it('pass the encoding of a ZIP archive only to an agent that knows it', async () => {
+    const [path, body] = [`/sites/${site.id}/import`, { source: 'shop.zip', encoding: 'cp866' }];
+    await report({ 'filer-1': { ...kept(GIB, 70 * GIB), agentVersion: '0.4.0' } });
+    for (const route of [path, `${path}/examine`])
+      expect(problemOf(await admin.post(route, body)).detail).toContain('too old to accept an encoding');
+    await report({ 'filer-1': { ...kept(GIB, 70 * GIB), agentVersion: '0.5.0' } });
+    expect(problemOf(await admin.post(`${path}/examine`, { source: 'shop.zip' })).code).toBe('encoding-required');
+    expect((await admin.post(`${path}/examine`, body)).status).toBe(200);
+    await admin.post(path, body, { prefer: 'wait=20' });
+    expect(taken.at(-1)).toMatchObject(body);
   });
 
   it('run imports one at a time, and not while the site moves to another store', async () => {

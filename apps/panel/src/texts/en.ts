@@ -32,6 +32,7 @@ import { services } from './en/services.js';
 import { settings } from './en/settings.js';
 import { shared } from './en/shared.js';
 import { backups } from './en/backups.js';
+import { encodings } from './en/encodings.js';
 import { files } from './en/files.js';
 import { firewall } from './en/firewall.js';
 import { recovery } from './en/recovery.js';
@@ -67,6 +68,7 @@ export const en = {
   ...checklist,
   ...clustering,
   clusterMap,
+  encodings,
   ...clusterPages,
   ...backups,
   ...firewall,

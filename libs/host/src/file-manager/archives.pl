@@ -6,9 +6,8 @@ use IO::Handle ();
 use POSIX ();
 
 our ($root, %order, $child, $MULTIBYTE);
-my $BSDTAR = '/usr/bin/bsdtar';
+our $BSDTAR = '/usr/bin/bsdtar';
 my $UNPACK_FAILED = 'Nothing was unpacked';
-my $ZIP_FROM_UNIX = "\3";
 
 # Runs a program that writes an unknown amount, and stops it before it fills a store that other sites need too.
 sub run_writer {
@@ -89,19 +88,6 @@ sub perform_pack {
   return '';
 }
 
-# Windows writes names in a DOS code page without saying which. 850 covers the languages of western Europe.
-sub has_dos_names {
-  my ($archive) = @_;
-  my $file = open_regular_file($archive);
-  sysread $file, my $magic, 2;
-  sysseek $file, -2**17, 2;
-  sysread $file, my $end, 2**17;
-  my ($system) = $end =~ /.*PK\x01\x02.(.)/s;
-  return 0 if $magic ne 'PK' || ($system // $ZIP_FROM_UNIX) eq $ZIP_FROM_UNIX;
-  my $names = read_output($BSDTAR, '-tf', $archive) =~ s/\\([23][0-7]{2})/chr oct $1/ger;
-  return !is_utf8($names);
-}
-
 sub leads_out {
   my ($link, $target) = @_;
   my $path = $target =~ m{\A/} ? '' : parent_of($link);
@@ -145,13 +131,14 @@ sub perform_unpack {
   my ($archive, $directory) = map { resolve($order{$_}) } qw(path to);
   -s open_regular_file($archive) or refuse('conflict', shown($archive) . ' is empty.');
   await_confirmation();
+  my $name_options = choose_name_options($archive, $order{encoding});
   my $existing = $directory;
   $existing = parent_of($existing) until -d $existing;
   # An entry "./" sets the mode of the directory into which it is unpacked, so that is not the private one.
   my $work = make_work_directory($existing) . '/entries';
   mkdir $work or fail('write to', $existing);
   # With a passphrase, bsdtar fails instead of asking for one.
-  my @options = (qw(--passphrase none --exclude __MACOSX), has_dos_names($archive) ? '--options=zip:hdrcharset=CP850' : ());
+  my @options = (qw(--passphrase none --exclude __MACOSX), $name_options eq '' ? () : "--options=$name_options");
   run_writer('the contents of ' . shown($archive), $UNPACK_FAILED, $BSDTAR, '-xf', $archive, @options, '-C', $work);
   chmod 0700, $work;
   vet_entries($work, $directory);

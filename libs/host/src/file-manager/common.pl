@@ -179,7 +179,8 @@ sub serve {
   };
   if (my $error = $@) {
     $error = { code => 'conflict', message => $error =~ s/\n\z//r } if !ref $error;
-    $answer = sprintf '"refusal":{"code":"%s","message":%s}', $error->{code}, quote_json($error->{message});
+    my $details = $error->{needs_encoding} ? ',"needsEncoding":true' : '';
+    $answer = sprintf '"refusal":{"code":"%s","message":%s%s}', $error->{code}, quote_json($error->{message}), $details;
   }
   clean_up();
   send_answer($answer) if defined $answer;

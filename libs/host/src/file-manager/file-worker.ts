@@ -1,14 +1,19 @@
-import { FILE_LIMITS, type FileOrder } from '#libs/contracts';
+import { Readable } from 'node:stream';
+import { json } from 'node:stream/consumers';
+import { FILE_LIMITS, type FileAnswer, type FileOrder, type ZipEncoding } from '#libs/contracts';
+import { DomainError } from '#libs/errors';
 import { startCheaply } from '../command/spawn-runner.js';
 import type { StartedProgram } from '../command/start-program.js';
 import { embedFile } from '../files/embed-file.js';
 import { type CommandLine, wrapCommand } from '../processes/run-as.js';
+import { pipeFiltered } from '../sandbox/pipe-filtered.js';
 
 const PARTS = [
   embedFile(import.meta.url, './common.pl'),
   embedFile(import.meta.url, './contents.pl'),
   embedFile(import.meta.url, './entries.pl'),
   embedFile(import.meta.url, './archives.pl'),
+  embedFile(import.meta.url, './zip-names.pl'),
 ];
 const SCRIPT = `${PARTS.map((part) => `{\n${part}}\n`).join('')}serve();`;
 
@@ -26,10 +31,34 @@ export function startFileWorker(order: FileOrder, { enter, ...terms }: FileArea)
   const command = enter({ program: '/usr/bin/perl', args: ['-e', SCRIPT] });
   const { program, args } = wrapCommand(command, { deathSignal: 'TERM' });
   const worker = startCheaply(program, args);
-  // The schema of an order allows no tabs or newlines.
-  const fields = Object.entries({ ...order, ...terms, versionedBytes: FILE_LIMITS.versionedBytes }).flatMap(
-    ([key, values]) => [values].flat().map((value) => `${key}=${String(value)}`),
-  );
-  worker.stdin.on('error', () => undefined).write(`${fields.join('\t')}\n`);
+  const line = formatOrder({ ...order, ...terms, versionedBytes: FILE_LIMITS.versionedBytes });
+  worker.stdin.on('error', () => undefined).write(line);
   return worker;
+}
+
+/**
+ * Returns the options with which bsdtar reads the names of an archive as the file manager does. Throws if the user has
+ * to choose an encoding, or another one.
+ */
+export async function chooseNameOptions(path: string, encoding?: ZipEncoding, signal?: AbortSignal): Promise<string> {
+  const order = { action: 'choose-name-options', path: path.replaceAll('\\', '\\x5c'), encoding };
+  let answer: Pick<FileAnswer, 'refusal'> & { readonly options?: string } = {};
+  await pipeFiltered({
+    program: '/usr/bin/perl',
+    args: ['-e', SCRIPT],
+    input: Readable.from([formatOrder(order)]),
+    output: async (from) => void (answer = (await json(from)) as typeof answer),
+    ...(signal && { signal }),
+  });
+  const { refusal, options = '' } = answer;
+  if (refusal === undefined) return options;
+  throw new DomainError(refusal.needsEncoding === true ? 'encoding-required' : refusal.code, refusal.message);
+}
+
+/** The schemas of the values allow no tabs or newlines. */
+function formatOrder(order: Readonly<Record<string, string | number | boolean | string[] | undefined>>): string {
+  const fields = Object.entries(order).flatMap(([key, values = []]) =>
+    [values].flat().map((value) => `${key}=${String(value)}`),
+  );
+  return `${fields.join('\t')}\n`;
 }

@@ -4,6 +4,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { FileHost, OWNER_PASSWORD } from '../../../e2e/harness/file-host.js';
 import { logInAs, openBrowser, originOf, PATIENCE_MS, tellPageOnFailure } from '../../../shared/clients/browser.js';
+import { createZip } from '../../../shared/zip-archive.js';
 import { expectFit } from '../../harness/looks.js';
 
 let host: FileHost;
@@ -133,6 +134,18 @@ it("keeps a file's encoding and line ends, and loses the work of neither of two 
   await button('Overwrite with my version', dialog()).click();
   await dialog().getByText('Saved.', { exact: true }).waitFor();
   expect(await stored()).toBe('mine');
+});
+
+it('asks for the encoding of a ZIP archive whose names are not UTF-8', async () => {
+  const archive = createZip([{ name: 'Отчёт.txt', encoding: 'CP866' }]);
+  await openWith(`echo ${archive.toString('base64')} | base64 -d > a.zip`);
+  await choose('a.zip', 'Unpack');
+  await button('Unpack', dialog()).click();
+  await dialog().getByText('in a.zip is not UTF-8').waitFor();
+  await dialog().getByLabel('Encoding of the names').selectOption({ label: 'Cyrillic (cp866)' });
+  await expectFit(page, 'file-unpack-encoding');
+  await button('Unpack', dialog()).click();
+  await button('Отчёт.txt').waitFor();
 });
 
 it('creates, packs, unpacks, protects, moves and deletes', async () => {

@@ -5,11 +5,12 @@ import { sizeText } from '../../output/sizes.js';
 import type { Column } from '../../output/table.js';
 import type { Session, SessionOf } from '../../session.js';
 import { isLocalPath, nameUniquely, uploadSource } from '../sites/files/transfers.js';
+import { type ZipEncodingOption, zipEncodingOption } from '../sites/files/zip-encoding.js';
 import { siteOf } from '../sites/lookup/find-site.js';
 import { findMailService } from '../mail/mail-services.js';
 import { importMail } from '../mail/mail.js';
 
-interface ImportOptions extends ChangeOptions {
+interface ImportOptions extends ChangeOptions, ZipEncodingOption {
   readonly from?: string;
   readonly cpanel?: boolean;
   readonly databases?: string;
@@ -35,6 +36,7 @@ export function addImports(noun: Command, sessionOf: SessionOf): void {
   asChange(noun.command('import <site> [source]'))
     .description('import web files exported from another hosting panel; without a source, list the available sources')
     .option('--from <directory>', 'directory in the source that contains the web files (default: detected)')
+    .addOption(zipEncodingOption())
     .option('--cpanel', 'also import the databases, cron jobs, DNS zones and mail of a full cPanel backup')
     .addOption(
       new Option('--databases <names>', "import only these databases of the cPanel backup; '' for none").implies({
@@ -51,8 +53,8 @@ export function addImports(noun: Command, sessionOf: SessionOf): void {
       const { id } = (await siteOf(session, name)).body;
       const params = { path: { id }, header: idempotent() };
       const source = named === undefined ? named : await provideSource(session, id, named, options);
-      const { from, dryRun } = options;
-      const pages = from === undefined ? {} : { from };
+      const { from, encoding, dryRun } = options;
+      const pages = { ...(from === undefined ? {} : { from }), ...(encoding && { encoding }) };
       if (source === undefined || dryRun === true) {
         const body = source === undefined ? {} : { source, ...pages };
         const answer = await session.api.POST('/api/v1/sites/{id}/import/examine', { params, body });

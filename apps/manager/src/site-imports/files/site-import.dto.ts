@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsString, Matches, MaxLength } from 'class-validator';
-import { IMPORT_SOURCE, IMPORTED_PAGES } from '#libs/contracts';
+import { IsIn, IsString, Matches, MaxLength } from 'class-validator';
+import { IMPORT_SOURCE, IMPORTED_PAGES, ZIP_ENCODINGS, type ZipEncoding } from '#libs/contracts';
 import { Optional } from '../../platform/http/bodies/text.js';
 
 const SOURCE = { message: 'must be the name of a directory or file in the import directory, without a path' };
@@ -16,6 +16,12 @@ class ImportedPages {
     message: 'must be a directory in the source, at most eight levels deep, without a leading or trailing /',
   })
   from?: string;
+
+  /** The encoding of the names in a ZIP archive. Without it, an archive with names that are not UTF-8 is refused. */
+  @ApiPropertyOptional({ enum: ZIP_ENCODINGS, enumName: 'ZipEncoding' })
+  @Optional()
+  @IsIn(ZIP_ENCODINGS)
+  encoding?: ZipEncoding;
 }
 
 export class ImportSite extends ImportedPages {

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { importAnswer } from '#libs/contracts';
+import { importAnswer, messagesVersionOf, ZIP_ENCODINGS_SINCE, type ZipEncoding } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
@@ -49,10 +49,15 @@ export class SiteImports {
   ) {}
 
   /** Lists the available sources and shows what would be imported from one of them. Changes nothing. */
-  async examine(actor: Actor, siteId: string, { source, from }: ExamineImport): Promise<ImportExaminationView> {
+  async examine(
+    actor: Actor,
+    siteId: string,
+    { source, from, encoding }: ExamineImport,
+  ): Promise<ImportExaminationView> {
     const site = await this.sites.getUnarchived(siteId);
     const { machine, roomBytes } = await this.placeOf(site, this.transactor.reader);
     const { id: machineId, name: machineName } = machine;
+    const names = encodingFor(machine, encoding);
     try {
       const answer = await this.questions.queryNode(actor, {
         machineId,
@@ -60,7 +65,7 @@ export class SiteImports {
         type: 'import.examine',
         kind: 'site.examine-import',
         patienceMs: PATIENCE_MS,
-        payload: { domains: [...site.domains], source: source ?? null, from: from ?? null },
+        payload: { domains: [...site.domains], source: source ?? null, from: from ?? null, ...names },
         title:
           source === undefined ? `List the import sources on ${machineName}` : `Inspect ${source} on ${machineName}`,
         step: 'Read the import directory',
@@ -73,7 +78,7 @@ export class SiteImports {
 
   /** Starts an import. The site serves its previous pages until the new ones are complete. */
   async begin(actor: Actor, siteId: string, input: ImportSite): Promise<ChangeResult<SiteEntity>> {
-    const { source, from } = input;
+    const { source, from, encoding } = input;
     const result = await this.changes.store({
       actor,
       action: 'site.import',
@@ -113,12 +118,13 @@ export class SiteImports {
             domains: [...site.domains],
             source,
             from: from ?? null,
+            ...encodingFor(machine, encoding),
             roomBytes,
           },
           step: { name: `import:${site.name}`, title: `Import the pages on ${machineName}` },
         });
         await restartPhpAfter(tx, operation.id, site.id);
-        return { subject, before: null, after: { source, from: from ?? null }, object: { site, operation } };
+        return { subject, before: null, after: { source, from: from ?? null, encoding }, object: { site, operation } };
       },
     });
     const { site, operation } = result.object;
@@ -140,11 +146,20 @@ export class SiteImports {
   }
 }
 
+/** Returns the field for a command to this node. */
+function encodingFor({ name, report }: ReportingNode, encoding: ZipEncoding | undefined): { encoding?: ZipEncoding } {
+  if (encoding === undefined) return {};
+  if (messagesVersionOf(report?.agentVersion) >= ZIP_ENCODINGS_SINCE) return { encoding };
+  throw new DomainError('conflict', `The agent on ${name} is too old to accept an encoding: update it.`);
+}
+
 /**
  * Converts a node's error into an API error. An agent that is too old for imports refuses the command as
  * `invalid-input`. Faults of the source have the code `import-refused`.
  */
 function refusalOf(error: unknown, machineName: string): DomainError {
+  if (error instanceof QuestionFailed && error.failureCode === 'encoding-required')
+    return new DomainError('encoding-required', error.message, { cause: error });
   const isTooOld = error instanceof QuestionFailed && error.failureCode === 'invalid-input';
   const reason = isTooOld ? `The agent on ${machineName} is too old to import sites: update it.` : messageOf(error);
   return new DomainError('conflict', reason, { cause: error });

@@ -66,7 +66,8 @@ export class FileConnection {
     try {
       const answer = fileAnswer.parse(JSON.parse(await readLine(this.socket, FILE_LIMITS.lineBytes)));
       if (answer.refusal === undefined) return answer;
-      const { code, message } = answer.refusal;
+      const { code, message, needsEncoding } = answer.refusal;
+      if (needsEncoding === true) throw new DomainError('encoding-required', message);
       throw new DomainError(code, message, code === 'too-many-requests' ? { retryAfterSeconds: 1 } : {});
     } catch (error) {
       this.close();

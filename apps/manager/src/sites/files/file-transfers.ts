@@ -1,6 +1,7 @@
 import { applyDecorators, Injectable } from '@nestjs/common';
 import { ApiBody, ApiConsumes, ApiHeader, ApiResponse } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
+import type { ErrorCode } from '#libs/errors';
 import { BYTES } from '../../platform/http/bodies/streamed-bodies.js';
 import { Creates, Refuses } from '../../platform/http/openapi.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
@@ -32,10 +33,10 @@ export const Uploads = (): MethodDecorator =>
     Refuses(...FILE_REFUSALS, 'name-taken', 'precondition-failed'),
   );
 
-export const ChangesFiles = (): MethodDecorator =>
+export const ChangesFiles = (...refusals: ErrorCode[]): MethodDecorator =>
   applyDecorators(
     ApiResponse({ status: 204, description: 'The action is complete.' }),
-    Creates(...FILE_REFUSALS, 'name-taken'),
+    Creates(...FILE_REFUSALS, 'name-taken', ...refusals),
   );
 
 /** The HTTP side of uploads and downloads. */

@@ -6,6 +6,7 @@ import {
   ArrayMinSize,
   IsArray,
   IsBoolean,
+  IsIn,
   IsInt,
   IsString,
   Matches,
@@ -13,7 +14,7 @@ import {
   MaxLength,
   Min,
 } from 'class-validator';
-import { FILE_KINDS, FILE_LIMITS, fileMode } from '#libs/contracts';
+import { FILE_KINDS, FILE_LIMITS, fileMode, ZIP_ENCODINGS, type ZipEncoding } from '#libs/contracts';
 import { Optional } from '../../platform/http/bodies/text.js';
 import { IsText } from '../../platform/schemas/is-text.js';
 
@@ -112,6 +113,12 @@ export class UnpackArchive extends FilePath {
   @Optional()
   @IsBoolean()
   replacesFiles?: boolean;
+
+  /** The encoding of the names in a ZIP archive. Without it, an archive with names that are not UTF-8 is refused. */
+  @ApiPropertyOptional({ enum: ZIP_ENCODINGS, enumName: 'ZipEncoding' })
+  @Optional()
+  @IsIn(ZIP_ENCODINGS)
+  encoding?: ZipEncoding;
 }
 
 export class FileEntryView {

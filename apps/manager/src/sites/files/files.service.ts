@@ -8,11 +8,14 @@ import {
   type FileOrder,
   FILES_PATH,
   FILES_PROTOCOL,
+  messagesVersionOf,
+  ZIP_ENCODINGS_SINCE,
 } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { NodeCalls } from '../../fleet/certificates/node-calls.js';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
+import { Reports } from '../../fleet/node-reports/reports.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { liftBodyTimeLimit } from '../../platform/http/bodies/streamed-bodies.js';
@@ -48,6 +51,7 @@ export class Files {
     private readonly sites: SitesService,
     private readonly servers: SiteServers,
     private readonly machines: MachineRepository,
+    private readonly reports: Reports,
     private readonly calls: NodeCalls,
     private readonly audit: AuditService,
     private readonly idempotency: IdempotencyService,
@@ -100,6 +104,19 @@ export class Files {
   async change(access: FileAccess, order: FileOrder): Promise<void> {
     const connection = await this.prepare(access, order);
     await this.performAudited(access, order, connection).finally(() => connection.close());
+  }
+
+  async unpack(access: FileAccess, order: OrderOf<'unpack'>): Promise<void> {
+    if (order.encoding === undefined) return this.change(access, order);
+    const able = this.reports
+      .readFor(access.machines)
+      .filter(({ report }) => messagesVersionOf(report?.agentVersion) >= ZIP_ENCODINGS_SINCE);
+    const machines = access.machines.filter(({ id }) => able.some((node) => node.id === id));
+    if (machines.length > 0) return this.change({ ...access, machines }, order);
+    throw new DomainError(
+      'conflict',
+      "The site's servers are too old to accept an encoding. Try again after their upgrade.",
+    );
   }
 
   private async prepare({ actor, siteId, machines }: FileAccess, order: FileOrder): Promise<FileConnection> {

@@ -121,12 +121,18 @@ export class SiteFilesController {
   /** Unpacks a ZIP, tar or 7z archive. Files are put in place only after the whole archive has been checked. */
   @Post('unpack')
   @HttpCode(204)
-  @ChangesFiles()
+  @ChangesFiles('encoding-required')
   async unpack(
     @CurrentActor() actor: Actor,
     @IdParam() id: string,
-    @Body() { path, to, replacesFiles = false }: UnpackArchive,
+    @Body() { path, to, replacesFiles = false, encoding }: UnpackArchive,
   ): Promise<void> {
-    await this.files.change(await this.files.accessSite(actor, id), { action: 'unpack', path, to, replacesFiles });
+    await this.files.unpack(await this.files.accessSite(actor, id), {
+      action: 'unpack',
+      path,
+      to,
+      replacesFiles,
+      encoding,
+    });
   }
 }

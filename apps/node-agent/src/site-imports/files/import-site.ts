@@ -1,7 +1,9 @@
+import { isUtf8 } from 'node:buffer';
 import { randomBytes } from 'node:crypto';
 import type { Readable } from 'node:stream';
-import type { ServedSite } from '#libs/contracts';
+import type { ServedSite, ZipEncoding } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
+import { oneLine } from '../../shared/one-line.js';
 import { readLines } from '../../shared/read-lines.js';
 import { asSiteUser, replacePages, type RunAsSite } from '../../shared/site-user.js';
 import type { LeftOut } from './contents.js';
@@ -11,6 +13,8 @@ import { LISTING_LINE_BYTES } from './source-files.js';
 
 /** Arguments of find(1) that match the leftovers of interrupted imports: work directories unchanged for a day. */
 const ABANDONED = ['-mindepth', '1', '-maxdepth', '1', '-name', '.import-*', '-mmin', '+1440'];
+const KEPT_NAMES = 'Names that are not UTF-8 keep their bytes, so that existing links to them work. Examples:';
+const SHOWN_NAMES = 3;
 
 export interface SiteImport {
   readonly site: Pick<ServedSite, 'user' | 'uid' | 'domains'>;
@@ -18,6 +22,8 @@ export interface SiteImport {
   readonly source: string;
   /** The web root in the source. Detected automatically if absent. */
   readonly from?: string | undefined;
+  /** The encoding of the names in a ZIP archive. */
+  readonly encoding?: ZipEncoding | undefined;
   /** The directory that contains the sites' home directories. */
   readonly www: string;
   readonly now: Date;
@@ -46,9 +52,9 @@ export interface ImportedFiles {
  * its quota applies and nothing can be written elsewhere. Visitors see the previous pages until the import is complete.
  */
 export async function importSite(wanted: SiteImport): Promise<ImportedFiles> {
-  const { site, source, from, www, now, roomBytes = null, onEntry } = wanted;
+  const { site, source, from, encoding, www, now, roomBytes = null, onEntry } = wanted;
   const home = `${www}/${site.user}`;
-  const { contents, choices, pages } = await readSource(source, { domains: site.domains, from });
+  const { contents, choices, pages } = await readSource(source, { domains: site.domains, from, encoding });
   if (pages === null) throw severalWebRoots(choices);
   const chosen = pages.from;
   const { files, bytes } = contents.within(chosen);
@@ -60,9 +66,12 @@ export async function importSite(wanted: SiteImport): Promise<ImportedFiles> {
   try {
     await asUser('/usr/bin/mkdir', ['-m', '0755', fresh]);
     await removeAbandonedImports(asUser, home);
-    const entries = await unpack(pages, contents.dumpsIn(chosen), fresh, asUser, (done) => onEntry?.(done, files));
+    const { entries, invalidNames } = await unpack(pages, contents.dumpsIn(chosen), fresh, asUser, (done) =>
+      onEntry?.(done, files),
+    );
     if (entries === 0) throw new DomainError('invalid-input', `There is nothing in ${chosen || source}.`);
     const warnings = [...(await openModes(asUser, fresh)), ...(await protectPages(site.uid, fresh, pages))];
+    if (invalidNames.length > 0) warnings.push(oneLine(`${KEPT_NAMES} ${invalidNames.join(', ')}`, 500));
     await wanted.prepare?.(fresh);
     await replacePages(asUser, home, fresh, former);
     return { entries, from: chosen, former, leftOut: contents.besides(chosen), warnings };
@@ -81,7 +90,7 @@ async function unpack(
   into: string,
   asUser: RunAsSite,
   onEntry: (done: number) => void,
-): Promise<number> {
+): Promise<{ entries: number; invalidNames: string[] }> {
   const root = `${files.memberPrefix}${directory === '' ? '' : `${directory}/`}`;
   const depth = directory === '' ? 0 : root.split('/').length - 1;
   const excluded = dumps.map(
@@ -102,12 +111,25 @@ async function unpack(
     ...member,
   ];
   let entries = 0;
+  const invalidNames: string[] = [];
   const count = async (lines: Readable): Promise<void> => {
-    for await (const line of readLines(lines, LISTING_LINE_BYTES)) if (!/^(\.\/)?$/.test(line)) onEntry((entries += 1));
+    for await (const line of readLines(lines, LISTING_LINE_BYTES)) {
+      if (!/^(\.\/)?$/.test(line)) onEntry((entries += 1));
+      if (invalidNames.length < SHOWN_NAMES && !isUtf8(unescapeName(line))) invalidNames.push(line);
+    }
   };
   await files.openTar((input) => asUser('/usr/bin/tar', args, { input, output: count }));
-  return entries;
+  return { entries, invalidNames };
 }
+
+/** tar(1) lists each byte outside of ASCII in octal. */
+const unescapeName = (name: string): Buffer =>
+  Buffer.from(
+    name.replaceAll(/\\(?:\\|([0-7]{3}))/g, (_, octal?: string) =>
+      octal === undefined ? '\\' : String.fromCharCode(parseInt(octal, 8)),
+    ),
+    'latin1',
+  );
 
 /**
  * Returns a tar(1) pattern that matches exactly this name. Bytes that are not valid UTF-8 were lost when the archive

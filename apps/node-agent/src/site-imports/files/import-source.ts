@@ -1,4 +1,6 @@
+import type { ZipEncoding } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
+import { chooseNameOptions } from '#libs/host';
 import { Contents } from './contents.js';
 import { findCpanelHost, HOST_FILE } from './cpanel-hosts.js';
 import { HtaccessEntries } from './htaccess-entries.js';
@@ -24,6 +26,8 @@ export interface SourceQuestion {
   readonly domains: readonly string[];
   /** The web root, if the user named it. An inner archive counts as a directory. */
   readonly from?: string | undefined;
+  /** The encoding of the names in a ZIP archive. */
+  readonly encoding?: ZipEncoding | undefined;
   readonly signal?: AbortSignal;
 }
 
@@ -48,7 +52,7 @@ export interface ImportSource {
 
 /** Lists a source and finds its web root. It never falls back to the whole source, which may hold dumps, mail and keys. */
 export async function readSource(path: string, question: SourceQuestion): Promise<ImportSource> {
-  const { domains, signal } = question;
+  const { domains, encoding, signal } = question;
   const root = new WebRoot();
   const contents = new Contents();
   const archives = new Map<string, number>();
@@ -66,7 +70,7 @@ export async function readSource(path: string, question: SourceQuestion): Promis
     if (isHostFile) hostFiles.push(entry);
     if (isArchive) archives.set(name, bytes);
   };
-  const files = await listSource(path, onEntry, signal);
+  const files = await listSource(path, onEntry, signal, await chooseNameOptions(path, encoding, signal));
   const isPacked = archives.size > 0 && !root.hasIndex();
   const recorded =
     question.from === undefined ? await findRecordedRoot(files, hostFiles, [...archives.keys()], domains) : null;

@@ -43,13 +43,13 @@ const PATIENCE_MS = 45_000;
 export class SiteImports {
   constructor(private readonly options: SiteImportsOptions) {}
 
-  async examine({ domains, source, from }: ImportQuestion): Promise<ImportAnswer> {
+  async examine({ domains, source, from, encoding }: ImportQuestion): Promise<ImportAnswer> {
     return explaining(async () => {
       const { folder } = this.options;
       const sources = await folder.list();
       const told = { folder: folder.path, sources };
       if (source === null) return { ...told, plan: null };
-      const question = { domains, from: from ?? undefined };
+      const question = { domains, from: from ?? undefined, encoding };
       const { contents, choices, pages } = await this.inspect(await folder.pathOf(source), source, question);
       const chosen = pages?.from;
       // The path of the whole source is an empty string, which cannot be picked from a list, so it is offered as a dot.
@@ -81,6 +81,7 @@ export class SiteImports {
         site: { user: wanted.site, uid, domains: wanted.domains },
         source,
         from: wanted.from ?? undefined,
+        encoding: wanted.encoding,
         www,
         now: clock.now(),
         roomBytes: wanted.roomBytes,
@@ -149,6 +150,9 @@ export async function explaining<T>(work: () => Promise<T>): Promise<T> {
   } catch (error) {
     if (!(error instanceof DomainError)) throw error;
     const hint = error.hint === undefined ? '' : ` ${error.hint}`;
-    throw new CommandRefused('import-refused', `${error.message}${hint}`);
+    throw new CommandRefused(
+      error.code === 'encoding-required' ? error.code : 'import-refused',
+      `${error.message}${hint}`,
+    );
   }
 }

@@ -51,15 +51,17 @@ export interface SourceFiles {
   readonly openFiles: (paths: readonly string[]) => OpenStream;
 }
 
+/** `nameOptions` is the result of `chooseNameOptions`. Without it, the names of a ZIP archive keep their bytes. */
 export async function listSource(
   path: string,
   onEntry: (entry: Entry) => void,
   signal?: AbortSignal,
+  nameOptions = '',
 ): Promise<SourceFiles> {
   if ((await stat(path)).isDirectory()) return listDirectory(path, onEntry, signal);
   const isZip = (await buffer(createReadStream(path, { end: 3 }))).toString('hex') === ZIP;
   if (isZip) await verifyZip(path, signal);
-  return listArchive(path, isZip ? openZipAsTar(path) : openDiskFile(path), onEntry, signal);
+  return listArchive(path, isZip ? openZipAsTar(path, nameOptions) : openDiskFile(path), onEntry, signal);
 }
 
 /** While bsdtar converts an archive, it ignores wrong checksums, and asks for a password without end. */
@@ -74,10 +76,12 @@ async function verifyZip(path: string, signal: AbortSignal | undefined): Promise
 
 /** A ZIP archive has its modes and links at its end, so this needs a file and not a stream. */
 const openZipAsTar =
-  (path: string): OpenStream =>
+  (path: string, nameOptions: string): OpenStream =>
   (read) =>
     pipeFiltered({
       ...BSDTAR,
+      // Here, --options would apply to the archive that is written.
+      environment: { ...BSDTAR.environment, TAR_READER_OPTIONS: nameOptions },
       args: ['-c', '-P', '-f', '-', '--format=gnutar', '--exclude=__MACOSX', `@${path}`],
       output: (archive) => readAndDrain(archive, read),
     });

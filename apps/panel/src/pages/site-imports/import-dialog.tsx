@@ -10,6 +10,7 @@ import { Field } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
 import { Fact } from '../../ui/fact.js';
 import { ImportUpload } from '../../ui/files/import-upload.js';
+import { needsEncoding, type ZipEncoding, ZipEncodingChoice } from '../../ui/files/zip-encoding-choice.js';
 import { Loaded } from '../../ui/page.js';
 import { space } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
@@ -72,24 +73,27 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
   const { id, title } = site;
   const [source, setSource] = useState('');
   const [from, setFrom] = useState('');
+  const [encoding, setEncoding] = useState<ZipEncoding>('');
   const [part, setPart] = useState<'files' | 'cpanel' | 'mail'>('files');
   const ready = useExamination(id, {});
-  const examined = useExamination(id, { source, ...(from === '' ? {} : { from }) }, source !== '' && part === 'files');
+  const body = { source, ...(from === '' ? {} : { from }), ...(encoding === '' ? {} : { encoding }) };
+  const examined = useExamination(id, body, source !== '' && part === 'files');
   const dataNodes = useDataNodes();
   const queries = useQueryClient();
   const { trackOperation } = useToasts();
   const plan = part === 'files' ? (examined.data?.plan ?? null) : null;
   const freeBytes = examined.data?.roomBytes ?? null;
   const isFitting = plan === null || (plan.from !== null && (freeBytes === null || plan.bytes <= freeBytes));
+  const lacksEncoding = part === 'files' && needsEncoding(examined.error);
   const choose = (name: string): void => {
     setSource(name);
     setFrom('');
+    setEncoding('');
   };
   const send = () => {
     const ofBackup = { params: { path: { id } }, body: { source } };
     if (part === 'cpanel') return answerOf(api.POST('/api/v1/sites/{id}/import/cpanel', ofBackup));
     if (part === 'mail') return answerOf(api.POST('/api/v1/sites/{id}/import/mail', ofBackup));
-    const body = { source, ...(from === '' ? {} : { from }) };
     return answerOf(api.POST('/api/v1/sites/{id}/import', { params: { path: { id } }, body }));
   };
   return (
@@ -97,7 +101,7 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
       title={t.title(title)}
       about={t.about}
       submit={t.submit}
-      isFit={source !== '' && isFitting}
+      isFit={source !== '' && isFitting && !lacksEncoding}
       send={send}
       onDone={({ operation }) => {
         trackOperation(operation);
@@ -155,6 +159,9 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
           if (name !== '') void ready.refetch();
         }}
       />
+      {(lacksEncoding || (part === 'files' && encoding !== '')) && (
+        <ZipEncodingChoice value={encoding} onChange={setEncoding} />
+      )}
       {plan !== null && plan.choices.length > 1 && (
         <Field label={t.pages} help={t.pagesHelp} pointer="/from" isRequired>
           {({ id: control, describedBy }) => (

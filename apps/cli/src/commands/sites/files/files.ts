@@ -8,6 +8,7 @@ import type { Session, SessionOf } from '../../../session.js';
 import { nodeIdOf } from '../../nodes/nodes.js';
 import { siteOf } from '../lookup/find-site.js';
 import { downloadFile, IMPORT_FILE, SITE_FILE, uploadFile } from './transfers.js';
+import { type ZipEncodingOption, zipEncodingOption } from './zip-encoding.js';
 
 type Entry = Schemas['FileEntryView'];
 type Send = (api: ApiClient, params: { path: { id: string } }) => Promise<{ response: Response; error?: unknown }>;
@@ -139,8 +140,10 @@ function addChanges(files: Command, sessionOf: SessionOf): void {
     .command('unpack <site> <archive> [directory]')
     .description("unpack an archive in the site, by default into the archive's directory")
     .option(...REPLACE_OPTION)
-    .action((site: string, path: string, to: string | undefined, { replace }: ReplaceOption) => {
-      const body = { path, to: to ?? posix.dirname(path), replacesFiles: replace };
+    .addOption(zipEncodingOption())
+    .action((site: string, path: string, to: string | undefined, options: ReplaceOption & ZipEncodingOption) => {
+      const { replace, encoding } = options;
+      const body = { path, to: to ?? posix.dirname(path), replacesFiles: replace, ...(encoding && { encoding }) };
       return change(site, `Unpacked ${path}.`, (api, params) =>
         api.POST('/api/v1/sites/{id}/files/unpack', { params, body }),
       );

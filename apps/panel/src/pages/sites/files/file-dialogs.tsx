@@ -5,6 +5,7 @@ import { siteFileUrl, uploadFile } from '../../../api/files.js';
 import { texts } from '../../../texts/index.js';
 import { TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
+import { needsEncoding, type ZipEncoding, ZipEncodingChoice } from '../../../ui/files/zip-encoding-choice.js';
 import { type FileAction, type FileEntry, joinPath } from './directory.js';
 import { FileEditor } from './file-editor.js';
 
@@ -24,10 +25,10 @@ interface Question {
   readonly label: string;
   readonly help?: string;
   readonly initial: string;
-  readonly send: (answer: string, isInsisting: boolean) => Promise<unknown>;
+  readonly send: (answer: string) => Promise<unknown>;
 }
 
-type QuestionAction = Exclude<AskedAction['action'], 'edit' | 'mode' | 'remove'>;
+type QuestionAction = Exclude<AskedAction['action'], 'edit' | 'mode' | 'remove' | 'unpack'>;
 
 const t = texts.files;
 
@@ -39,7 +40,7 @@ function describeSelection({ siteId, directory, entries }: FileDialogProps) {
 function listQuestions(props: FileDialogProps): Record<QuestionAction, Question> {
   const { siteId, directory } = props;
   const { names, paths, params } = describeSelection(props);
-  const [name = '', path = ''] = [names[0], paths[0]];
+  const [name = ''] = names;
   const here = (entry: string): string => joinPath(directory, entry);
   const move = (to: string) => answerOf(api.POST('/api/v1/sites/{id}/files/move', { params, body: { paths, to } }));
   const copy = (to: string) => answerOf(api.POST('/api/v1/sites/{id}/files/copy', { params, body: { paths, to } }));
@@ -62,11 +63,6 @@ function listQuestions(props: FileDialogProps): Record<QuestionAction, Question>
       initial: `${names.length > 1 ? 'files' : name}.zip`,
       send: (to) => answerOf(api.POST('/api/v1/sites/{id}/files/pack', { params, body: { paths, to: here(to) } })),
     },
-    unpack: {
-      ...target,
-      send: (to, replacesFiles) =>
-        answerOf(api.POST('/api/v1/sites/{id}/files/unpack', { params, body: { path, to, replacesFiles } })),
-    },
   };
 }
 
@@ -82,11 +78,39 @@ function QuestionDialog(props: FileDialogProps & { readonly action: QuestionActi
       title={isNew ? t[action] : t.actionTitle(t.actions[action], describeSelection(props).names)}
       submit={isNew ? t.create : t.actions[action]}
       isFit={answer.trim() !== '' && fault === null}
-      send={({ over }) => send(answer === initial ? answer : answer.trim(), over !== null)}
-      {...(action === 'unpack' && { insist: { codes: ['name-taken'], text: t.replaceExisting } })}
+      send={() => send(answer === initial ? answer : answer.trim())}
       onClose={onClose}
     >
       <TextField {...field} value={answer} onChange={setAnswer} fault={fault} isRequired autoFocus />
+    </FormDialog>
+  );
+}
+
+function UnpackDialog(props: FileDialogProps): ReactElement {
+  const { names, paths, params } = describeSelection(props);
+  const initial = props.directory || '/';
+  const [target, setTarget] = useState(initial);
+  const [encoding, setEncoding] = useState<ZipEncoding | null>(null);
+  const send = async (replacesFiles: boolean): Promise<void> => {
+    const to = target === initial ? target : target.trim();
+    const body = { path: paths[0] ?? '', to, replacesFiles, ...(encoding ? { encoding } : {}) };
+    await answerOf(api.POST('/api/v1/sites/{id}/files/unpack', { params, body })).catch((error: unknown) => {
+      if (needsEncoding(error)) setEncoding(encoding ?? '');
+      throw error;
+    });
+  };
+  return (
+    <FormDialog
+      size="small"
+      title={t.actionTitle(t.actions.unpack, names)}
+      submit={t.actions.unpack}
+      isFit={target.trim() !== '' && encoding !== ''}
+      send={({ over }) => send(over !== null)}
+      insist={{ codes: ['name-taken'], text: t.replaceExisting }}
+      onClose={props.onClose}
+    >
+      <TextField label={t.target} help={t.targetHelp} value={target} onChange={setTarget} isRequired autoFocus />
+      {encoding !== null && <ZipEncodingChoice value={encoding} onChange={setEncoding} />}
     </FormDialog>
   );
 }
@@ -145,6 +169,7 @@ export function FileDialog(props: FileDialogProps): ReactElement {
   const { names, paths, params } = describeSelection(props);
   if (action === 'edit') return <FileEditor siteId={siteId} path={paths[0] ?? ''} onClose={onClose} />;
   if (action === 'mode') return <ModeDialog {...props} />;
+  if (action === 'unpack') return <UnpackDialog {...props} />;
   if (action !== 'remove') return <QuestionDialog {...props} action={action} />;
   return (
     <FormDialog

@@ -1,0 +1,33 @@
+import type { Schemas } from '#libs/api-client/browser';
+
+const asianEncodings = {
+  'windows-874': 'Thai',
+  gbk: 'Simplified Chinese',
+  big5: 'Traditional Chinese',
+  shift_jis: 'Japanese',
+  'euc-kr': 'Korean',
+};
+
+/** English texts for choosing the encoding of a file, or of the names in an archive. */
+export const encodings = {
+  option: (language: string, encoding: string) => `${language} (${encoding})`,
+  zip: {
+    label: 'Encoding of the names',
+    help: 'Choose the language of the computer that made the ZIP archive.',
+    choose: 'Choose a language',
+    languages: {
+      cp850: 'Western European',
+      cp437: 'US English',
+      cp852: 'Central European',
+      cp775: 'Baltic',
+      cp866: 'Cyrillic',
+      cp737: 'Greek',
+      cp857: 'Turkish',
+      cp862: 'Hebrew',
+      ...asianEncodings,
+      'windows-1252': 'Western European, not from Windows',
+      'windows-1250': 'Central European, not from Windows',
+      'windows-1251': 'Cyrillic, not from Windows',
+    } satisfies Record<Schemas['ZipEncoding'], string>,
+  },
+};
