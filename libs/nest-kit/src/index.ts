@@ -1,3 +1,4 @@
+export { findEncodingFault } from './body-encoding.js';
 export { bodyTooLarge, DEPTH_MAX, findJsonExcess, MEBIBYTE, VALUES_MAX } from './body-size.js';
 export { Complaints } from './complaints.js';
 export { NestLogger } from './nest-logger.js';

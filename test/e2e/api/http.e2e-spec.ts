@@ -76,6 +76,15 @@ describe('bodies', () => {
     expect(problemOf(await send(body))).toMatchObject({ code, status });
   });
 
+  it('in Latin-1 are refused, and not stored with damaged characters', async () => {
+    const body = Buffer.from('{"name":"jürgen"}', 'latin1');
+    const call = admin.call('post', '/users').set('content-type', 'application/json');
+    expect(problemOf(await call.serialize((bytes) => bytes as string).send(body))).toMatchObject({
+      code: 'malformed-json',
+      detail: 'The body is not valid UTF-8 at character 11.',
+    });
+  });
+
   it('over one mebibyte are refused as 413', async () => {
     const answer = await send(JSON.stringify({ name: 'x'.repeat(1024 * 1024) }));
     expect(problemOf(answer)).toMatchObject({ code: 'payload-too-large', status: 413 });

@@ -79,6 +79,15 @@ describe('the HTTP API of a gateway', () => {
     sent.destroy();
   });
 
+  it('refuses a body in Latin-1, and does not send damaged text', async () => {
+    const answer = await fetch(`http://127.0.0.1:${gateway.ports.http}/messages`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: Buffer.from('{"text":"Grüße"}', 'latin1'),
+    });
+    expect(await answer.json()).toMatchObject({ status: 400, detail: 'The body is not valid UTF-8 at character 12.' });
+  });
+
   it('refuses too many messages by their number, and lists at most 100 errors', async () => {
     const send = async (count: number): Promise<unknown> =>
       (await call('POST', '/messages', { messages: Array.from({ length: count }, () => ({})) })).body['errors'];

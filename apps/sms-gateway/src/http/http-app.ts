@@ -2,7 +2,7 @@ import { type DynamicModule, type LoggerService, Module } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fastify';
 import type { FastifyInstance, FastifyReply } from 'fastify';
-import { findJsonExcess, MEBIBYTE } from '#libs/nest-kit';
+import { findEncodingFault, findJsonExcess, MEBIBYTE } from '#libs/nest-kit';
 import { Credentials } from '../accounts/credentials.js';
 import { routeCompatibleApis } from '../compatible/routes.js';
 import { Configuration } from '../configuration/configuration.js';
@@ -54,10 +54,12 @@ class HttpModule {
 function limitJsonBodies(server: FastifyInstance): void {
   const parse = server.getDefaultJsonParser('error', 'error');
   server.removeContentTypeParser('application/json');
-  server.addContentTypeParser<string>('application/json', { parseAs: 'string' }, (request, text, done) => {
-    const excess = findJsonExcess(text);
-    if (excess !== null) done(excess);
-    else if (!request.url.startsWith('/receipts/')) void parse(request, text, done);
+  server.addContentTypeParser<Buffer>('application/json', { parseAs: 'buffer' }, (request, body, done) => {
+    const [text, isReceipt] = [body.toString(), request.url.startsWith('/receipts/')];
+    // A provider cannot be asked to send a receipt again, and its id and state are ASCII.
+    const fault = (isReceipt ? null : findEncodingFault(body)) ?? findJsonExcess(text);
+    if (fault !== null) done(fault);
+    else if (!isReceipt) void parse(request, text, done);
     // Fastify's parser still validates a receipt, but its result is not used, because it would round large numeric ids.
     else void parse(request, text, (error) => done(error, error === null ? parseExactJson(text.trim()) : undefined));
   });
