@@ -70,6 +70,8 @@ class ZoneAssembly {
   add(record: WrittenRecord, all: readonly WrittenRecord[]): void {
     const { line, name, ttl, typeName, value, isAlias = false } = record;
     this.remarks.attempt(line, () => {
+      if (value.some(({ text }) => text.includes('\uFFFD')))
+        throw new DnsFault('the value has a character that was read in the wrong encoding');
       const type = readType(typeName);
       if (type === 'DS' && this.checked.list(name, 'NS').length === 0)
         throw new DnsFault(`${toAbsolute(name, this.zone)} has a DS record, but no NS record that delegates it`);

@@ -60,6 +60,8 @@ describe(readZoneFile.name, () => {
 
   it.each([
     ['@ MX 10 mail.shop.example', /^line 1: .* no final dot, so it would mean mail.shop.example.shop.example/],
+    ['; B\uFFFDro\n@ TXT "K\uFFFDln"', /^line 2: .* wrong encoding$/],
+    ['b\uFFFDro A 192.0.2.1', /^line 1: /],
     ['key CNAME key.dkim.example.com', /^line 1: .* no final dot/],
     ['\n\nwww.shop.example A 192.0.2.1', /^line 3: .* no final dot/],
     ['www A 192.0.2.1\n TXT a\n CNAME @', /^line 3: www.shop.example already has a record of the type A/],

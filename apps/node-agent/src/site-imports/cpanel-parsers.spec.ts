@@ -71,6 +71,7 @@ describe(parseCrontab.name, () => {
   it.each([
     ['@reboot secret', 'not supported', 0],
     ['0 0 * * * secret +%F', 'without a backslash', 0],
+    ['@daily secret gr\uFFFDn.php', 'not in UTF-8', 0],
     ['TOKEN=secret', 'sets the variable TOKEN', 0],
     ['@daily /home/shop/public_html2/secret.sh', 'outside of the document root', 1],
   ])('explains %s without quoting it', (line, reason, jobCount) => {

@@ -20,6 +20,10 @@ describe(readLoginList.name, () => {
     expect(readLoginList(text)).toEqual([login]);
   });
 
+  it('refuses a password that was read in the wrong encoding', () => {
+    expect(() => readLoginList('# B\uFFFDro\nada@shop.example,gr\uFFFDn')).toThrow(/line 2 .*wrong encoding/);
+  });
+
   it('names all faulty lines, and quotes none', () => {
     const list = 'hunter2,ada@shop.example\nbob@shop.example\n\neve@shop.example,"hunter2\nkim@shop.example,hun,ter,2';
     let faults = '';

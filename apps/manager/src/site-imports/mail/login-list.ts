@@ -56,6 +56,7 @@ export function readLoginList(file: string): ImapLogin[] {
 }
 
 function findFault({ address, user, password }: ImapLogin): string | null {
+  if ((address + user + password).includes('\uFFFD')) return 'has a character that was read in the wrong encoding';
   if (!mailboxAddress.safeParse(address).success) return 'has no valid address';
   if (!/^\P{Cc}{1,1000}$/u.test(password)) return 'has no valid password';
   return line(254).safeParse(user).success ? null : 'has no valid user name';

@@ -31,6 +31,7 @@ export function parseCrontab(crontab: string, moved: MovedPages): Pick<CpanelAcc
       command: adaptCommand(command, moved),
     });
     if (variable !== undefined) note(`sets the variable ${variable}, which the jobs do not get`);
+    else if (command.includes('\uFFFD')) note('was skipped, because it is not in UTF-8. Add the job by hand');
     else if (!job.success) note('was skipped, because its schedule is not supported or its command is too long');
     else if (/(?<!\\)%/.test(command)) note('was skipped, because cron ends a command at a % without a backslash');
     else {

@@ -102,6 +102,11 @@ describe(readConfiguration.name, () => {
     await fc.assert(isRead, { seed: 20_270_102, numRuns: 300 });
   });
 
+  it('does not damage a password in Latin-1', () => {
+    const text = `<?php define('DB_PASSWORD', 'gr\xfcn'); define('DB_NAME', 'acme_db'); define('DB_USER', 'acme_user');`;
+    expect(read('wp-config.php', text).applications).toMatchObject([{ ...LOGIN, password: null }]);
+  });
+
   it('reads only valid applications from damaged files', async () => {
     const piece = fc.oneof(
       fc.string({ unit: 'binary-ascii' }),

@@ -1,3 +1,4 @@
+import { isUtf8 } from 'node:buffer';
 import { sqlName, type SurveyedApplication } from '#libs/contracts';
 
 /** A file of the account. Each character of its text stands for one byte. */
@@ -7,6 +8,7 @@ export interface HomeFile {
 }
 
 export interface Application extends SurveyedApplication {
+  /** Null if the file has none, or one that is not UTF-8. */
   readonly password: string | null;
 }
 
@@ -79,13 +81,14 @@ function readApplications({ path, text }: HomeFile): Application[] {
     if (user === undefined || !sqlName.safeParse(user.value).success) return [];
     const isRemote =
       host !== undefined && /^[\w.:/[\]-]{1,300}$/.test(host.value) && !/^localhost(:\d+)?$/.test(host.value);
+    const secret = password === undefined ? null : Buffer.from(password.value, 'latin1');
     return [
       {
         name,
         file: path,
         database,
         user: user.value,
-        password: password === undefined ? null : Buffer.from(password.value, 'latin1').toString(),
+        password: secret !== null && isUtf8(secret) ? secret.toString() : null,
         host: isRemote ? { text: host.value, offset: host.offset } : null,
       },
     ];
