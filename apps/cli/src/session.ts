@@ -1,13 +1,12 @@
-import { readFileSync } from 'node:fs';
 import type { Command } from 'commander';
 import { createApiClient, unwrap, type ApiClient, type Schemas } from '#libs/api-client';
 import { readCliConfig, type CliConfig, type Environment, VERSION } from '#libs/config';
-import { DomainError, messageOf } from '#libs/errors';
 import { showCurl } from './curl.js';
 import { UsageError } from './exit-codes.js';
 import { followOperation } from './follow.js';
 import { Printer, type Format, type Streams } from './output/printer.js';
 import type { Prompt } from './prompt.js';
+import { readText } from './text-file.js';
 
 /** The options that every command accepts. */
 export interface GlobalOptions {
@@ -88,7 +87,7 @@ export class Session {
       url,
       token,
       ...limits,
-      caPem: caFile === null ? null : readCa(caFile),
+      caPem: caFile === null ? null : readText(caFile),
       userAgent: `directorate-cli/${VERSION}`,
       ...(this.#isCurl ? { beforeSending: (request) => showCurl(request, { url, caFile }, this.#print) } : {}),
     });
@@ -111,13 +110,5 @@ export class Session {
       sleep: this.sleep,
       note: (text) => (isQuiet === true ? undefined : this.printer.note(text)),
     });
-  }
-}
-
-function readCa(file: string): string {
-  try {
-    return readFileSync(file, 'utf8');
-  } catch (cause) {
-    throw new DomainError('invalid-input', `The CA file ${file} cannot be read: ${messageOf(cause)}.`, { cause });
   }
 }

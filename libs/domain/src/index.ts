@@ -8,6 +8,5 @@ export * from './ulid.js';
 export * from './is-within.js';
 export * from './duration.js';
 export * from './byte-size.js';
-export * from './decode-text.js';
 export * from './join-names.js';
 export { KERNEL_PACKAGE } from './kernel-package.js';

@@ -96,7 +96,6 @@ describe(readBrought.name, () => {
       (text) => `\ufeff${text}`,
       (text) => text.replaceAll(/^/gm, '    '),
       (text) => text.replaceAll('\n', '\\n'),
-      (text) => text.split('').join('\0'),
       (text) => `subject=CN = panel.example\nBag Attributes\n    localKeyID: 01\n${text}\n\n`,
       (text) => text.replaceAll(/^([A-Za-z0-9+/=]{64})\n/gm, '$1'),
     ];

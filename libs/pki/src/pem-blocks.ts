@@ -11,13 +11,10 @@ const BLOCK = /-----BEGIN ([A-Z0-9 ]+)-----([^-]*(?:-[^-]+)*?)-----END \1-----/g
 
 /**
  * Extracts all blocks of a PEM text, however it was saved or pasted. It tolerates surrounding text, Windows line
- * endings, a byte order mark, UTF-16 read as bytes, indentation, and literal `\n` as in JSON or environment variables.
+ * endings, a byte order mark, indentation, and literal `\n` as in JSON or environment variables.
  */
 export function pemBlocks(text: string): PemBlock[] {
-  const plain = text
-    .replaceAll('\0', '')
-    .replaceAll(/\\r|\r/g, '')
-    .replaceAll('\\n', '\n');
+  const plain = text.replaceAll(/\\r|\r/g, '').replaceAll('\\n', '\n');
   return [...plain.matchAll(BLOCK)].map(([, label = '', inner = '']) => {
     const isEncrypted = label === 'ENCRYPTED PRIVATE KEY' || /^\s*Proc-Type:.*ENCRYPTED/m.test(inner);
     const body = inner.replaceAll(/^\s*[\w-]+:.*$/gm, '').replaceAll(/\s+/g, '');

@@ -330,6 +330,23 @@ describe('SMS dispatch', () => {
     await expectFit(page, 'sms-usage');
   });
 
+  it('previews a campaign from a file of Excel on Windows once its encoding is chosen', async () => {
+    await page.getByRole('link', { name: 'Campaigns' }).click();
+    await button('New campaign').click();
+    const buffer = Buffer.from('Mobile;Name\r\n+447700900701;Jürgen\r\n', 'latin1');
+    await dialog().locator('input[type=file]').setInputFiles({ name: 'excel.csv', mimeType: 'text/csv', buffer });
+    await field('Text').fill('Hello {name}');
+    await button('Preview').click();
+    await dialog().getByText('File has a damaged character in line 2').waitFor();
+    await expectFit(page, 'sms-campaign-damaged');
+    await field('Encoding').selectOption({ label: 'Western European (windows-1252)' });
+    await dialog().getByText('+447700900701;Jürgen').waitFor();
+    await expectFit(page, 'sms-campaign-encoding');
+    await button('Preview').click();
+    await dialog().getByText('Hello Jürgen').waitFor();
+    for (let step = 0; step < 2; step++) await dialog().getByRole('button', { name: 'Cancel' }).click();
+  });
+
   it('fills in a link from a preset, and lists unreadable receipts', async () => {
     await page.getByRole('link', { name: 'Links', exact: true }).click();
     await button('Add link').click();

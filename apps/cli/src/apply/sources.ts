@@ -2,17 +2,19 @@ import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { messageOf } from '#libs/errors';
 import { UsageError } from '../exit-codes.js';
-import type { DecodedText } from '#libs/domain';
-import { readText } from '../text-file.js';
+import { titleOfFile } from '../text-file.js';
 import type { SourceText } from './document.js';
 
 const DOCUMENT = /\.(ya?ml|json)$/;
 
 /** Reads the given files, all YAML and JSON files in the given directories, and standard input for `-`. */
-export function readSources(paths: readonly string[]): SourceText[] {
+export function readSources(paths: readonly string[], read: (path: string) => string): SourceText[] {
   const found = paths.flatMap((path) => filesOf(path));
-  if (found.length > 0) return found.map((path) => ({ name: path === '-' ? 'standard input' : path, ...read(path) }));
-  throw new UsageError(`No .yaml, .yml or .json files found in ${paths.join(', ')}.`);
+  if (found.length === 0) throw new UsageError(`No .yaml, .yml or .json files found in ${paths.join(', ')}.`);
+  return found.map((path) => {
+    const text = read(path);
+    return { name: titleOfFile(path), text, isDamaged: text.includes('\uFFFD') };
+  });
 }
 
 function filesOf(path: string): string[] {
@@ -26,14 +28,6 @@ function filesOf(path: string): string[] {
 function isDirectory(path: string): boolean {
   try {
     return statSync(path).isDirectory();
-  } catch (cause) {
-    throw new UsageError(`${path} cannot be read: ${messageOf(cause)}.`);
-  }
-}
-
-function read(path: string): DecodedText {
-  try {
-    return readText(path);
   } catch (cause) {
     throw new UsageError(`${path} cannot be read: ${messageOf(cause)}.`);
   }

@@ -40,7 +40,7 @@ export function fieldFlags(kind: Kind, prompt: Prompt): FieldFlags {
 }
 
 /** An empty file name clears the field. */
-const readPem = (file: string): string => (file === '' ? '' : readText(file).text);
+const readPem = (file: string): string => (file === '' ? '' : readText(file));
 
 /** The word is passed on as it is, because Commander replaces null with an empty text. */
 const numberOr =

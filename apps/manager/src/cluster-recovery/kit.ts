@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
+import { legacyHookDecode } from '@exodus/bytes/encoding.js';
 import { type RecoveryKit, recoveryKit } from '#libs/contracts';
-import { decodeText } from '#libs/domain';
 import { DomainError, messageOf } from '#libs/errors';
 
 /** A kit has a few kilobytes. An admin who names a backup by mistake should not wait for all of it to be read. */
@@ -21,7 +21,7 @@ export function parseKit(bytes: Uint8Array, file: string): RecoveryKit {
     new DomainError('invalid-input', `${file} is not a usable recovery kit: ${reason}.`, { hint: HINT });
   let json: unknown;
   try {
-    json = JSON.parse(decodeText(bytes).text);
+    json = JSON.parse(legacyHookDecode(bytes));
   } catch {
     throw refuse('it is incomplete, or is not JSON');
   }

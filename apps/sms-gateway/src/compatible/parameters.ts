@@ -1,3 +1,4 @@
+import { getBOMEncoding } from '@exodus/bytes/encoding.js';
 import { DomainError } from '#libs/errors';
 
 export const invalid = (message: string): DomainError => new DomainError('invalid-input', message);
@@ -38,11 +39,7 @@ export class Parameters {
     const octets = this.values.get(name);
     if (octets === undefined) return undefined;
     try {
-      const label = /^(ucs-?2(be)?|utf-?16)$/i.test(charset)
-        ? octets[0] === 0xff && octets[1] === 0xfe
-          ? 'utf-16le'
-          : 'utf-16be'
-        : charset;
+      const label = /^(ucs-?2(be)?|utf-?16)$/i.test(charset) ? (getBOMEncoding(octets) ?? 'utf-16be') : charset;
       return new TextDecoder(label, { fatal: true }).decode(octets);
     } catch {
       throw invalid(`The parameter ${name} is not valid in its charset, or that charset is unknown.`);

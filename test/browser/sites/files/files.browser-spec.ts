@@ -111,6 +111,9 @@ it("keeps a file's encoding and line ends, and loses the work of neither of two 
   const stored = () => readFile(join(host.home, 'html/a.php'), 'latin1');
   await openWith(String.raw`printf 'gr\xfc\xdf \x80\x81\r\n' > a.php`);
   await button('a.php').click();
+  await dialog().getByText('This file is not in UTF-8.').waitFor();
+  await expectFit(page, 'file-editor-encoding');
+  await dialog().getByLabel('Encoding').selectOption('windows-1252');
   const text = dialog().getByLabel('Contents');
   await text.fill(`${await text.inputValue()}5 €\n`);
   await page.keyboard.press('Control+s');

@@ -263,6 +263,16 @@ describe('directorate sms', () => {
     expect(await sms('opt-outs export')).not.toContain('900002');
   });
 
+  it('previews a file from Excel on Windows once its encoding is named', async () => {
+    const file = join(stores.dir, 'excel.csv');
+    await writeFile(file, 'Mobile;Straße\r\n07700900001;Kölner Weg\r\n', 'latin1');
+    const preview = `campaigns send {straße} --file ${file} --from Shop --dry-run`;
+    expect(await sms(preview.replace('{straße}', 'Hello'))).toMatch(
+      /Line 1 of .* is not valid UTF-8.*--encoding windows-1252/,
+    );
+    expect(await sms(`${preview} --encoding windows-1252`)).toContain('Kölner Weg');
+  });
+
   it('removes what nothing needs any more', async () => {
     await done('sms', 'routes', 'remove', 'britain', 'rest');
     await done('sms', 'links', 'delete', 'provider', 'web', 'trial', 'other');

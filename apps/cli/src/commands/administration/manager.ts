@@ -57,8 +57,8 @@ function addCertificate(noun: Command, sessionOf: SessionOf): void {
     .option('--key <file>', 'the private key, if it is not in one of the certificate files')
     .action(async (files: string[], options: CertificateOptions, command: Command) => {
       const session = sessionOf(command);
-      const certificate = files.map((file) => readText(file).text).join('\n');
-      const key = options.key === undefined ? {} : { key: readText(options.key).text };
+      const certificate = files.map((file) => readText(file)).join('\n');
+      const key = options.key === undefined ? {} : { key: readText(options.key) };
       const params = await fetchChangeParams(session, options);
       const answer = await session.api.PUT('/api/v1/manager/certificate', { params, body: { certificate, ...key } });
       const { body } = unwrap(answer);

@@ -1,9 +1,8 @@
 import type { Command } from 'commander';
 import type { Schemas } from '#libs/api-client';
-import { messageOf } from '#libs/errors';
 import { UsageError } from '../../exit-codes.js';
 import type { Prompt } from '../../prompt.js';
-import { readText } from '../../text-file.js';
+import { readIntactText } from '../../text-file.js';
 
 export interface DestinationOptions {
   readonly accessKeyId?: string;
@@ -39,12 +38,7 @@ export async function readDestination(
 }
 
 function readSecret(file: string): string {
-  let secret: string;
-  try {
-    secret = readText(file).text.trim();
-  } catch (error) {
-    throw new UsageError(`The secret access key cannot be read: ${messageOf(error)}`);
-  }
+  const secret = readIntactText(file).trim();
   if (secret === '' || secret.includes('\n'))
     throw new UsageError(`${file} must contain only the secret access key, on one line.`);
   return secret;

@@ -14,8 +14,9 @@ import { documentsOf } from '../../apply/export.js';
 import { readSources } from '../../apply/sources.js';
 import { commaList, many } from '../../options.js';
 import type { Session, CliWorld, SessionOf } from '../../session.js';
+import { type EncodingOption, encodingOption, readEncodedText } from '../../text-file.js';
 
-interface ApplyOptions extends ControlledOptions {
+interface ApplyOptions extends ControlledOptions, EncodingOption {
   readonly filename: string[];
   readonly set: string;
   readonly prune?: boolean;
@@ -35,6 +36,7 @@ export function addApply(
   asControlledChange(program.command('apply'))
     .description('make the cluster match YAML or JSON documents')
     .requiredOption('-f, --filename <path>', 'a file, a directory, or "-" for standard input; may be repeated', many)
+    .addOption(encodingOption())
     .option('--prune', 'delete objects that apply created in this --set and that are no longer in the documents')
     .option('--set <name>', 'name of the set that tracks the objects created by apply', 'default')
     .option('-y, --yes', 'do not ask for confirmation')
@@ -43,7 +45,9 @@ export function addApply(
       if (!SET.test(options.set))
         throw new UsageError('--set may contain only letters, digits, dots, hyphens and underscores (at most 40).');
       const session = sessionOf(command);
-      const documents = readDocuments(readSources(options.filename));
+      const documents = readDocuments(
+        readSources(options.filename, (path) => readEncodedText(path, options, session.printer)),
+      );
       // Refuse empty input. A program that generates the documents may have failed, and --prune would then delete every
       // object in the set.
       if (documents.length === 0) throw new UsageError(`No documents in ${sourceOf(options)}: nothing was changed.`);

@@ -7,7 +7,7 @@ import { UsageError } from '../../exit-codes.js';
 import { listAll } from '../../lookup.js';
 import { wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
-import { readText } from '../../text-file.js';
+import { readIntactText } from '../../text-file.js';
 
 const COLUMNS: readonly Column<Schemas['ChangeSetView']>[] = [
   { heading: 'ID', cell: ({ id }) => id },
@@ -134,7 +134,7 @@ function itemOf({ action, resource, id, service, body, revision }: AddOptions & 
     ...(id === undefined ? {} : { id }),
     ...(service === undefined ? {} : { virtualServiceId: service }),
     ...(revision === undefined ? {} : { revision }),
-    ...(body === undefined ? {} : { body: jsonOf(body === '-' ? readText('-').text : body) }),
+    ...(body === undefined ? {} : { body: jsonOf(body === '-' ? readIntactText('-') : body) }),
   };
 }
 

@@ -14,12 +14,12 @@ import { duration } from '../../options.js';
 import { type Column, safeText } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import type { Session, SessionOf } from '../../session.js';
-import { readText } from '../../text-file.js';
+import { type EncodingOption, encodingOption, readEncodedText } from '../../text-file.js';
 
 type Zone = Schemas['DnsZoneView'];
 type ZoneRecord = Schemas['DnsRecordView'];
 
-interface ZoneOptions extends ControlledOptions {
+interface ZoneOptions extends ControlledOptions, EncodingOption {
   readonly domain?: string;
   readonly zoneFile?: string;
   readonly skipFaultyLines?: boolean;
@@ -64,16 +64,17 @@ const ZONE_FLAGS: SpecFlags<Zone, ZoneOptions> = {
       command.option('--domain <domain>', "one of the site's domains (default: the name of the zone)");
     command
       .option('--zone-file <file>', "a zone file whose records replace the owner's records; - for standard input")
+      .addOption(encodingOption())
       .option('--skip-faulty-lines', 'import the zone file without its faulty lines, and list them')
       .option('--dnssec', 'sign the zone');
     if (verb === 'update') command.option('--no-dnssec', "stop signing; first remove the registrar's DS record");
   },
-  toSpec: ({ options: { domain, zoneFile, skipFaultyLines, dnssec } }) => {
+  toSpec: ({ session, options: { domain, zoneFile, encoding, skipFaultyLines, dnssec } }) => {
     if (skipFaultyLines === true && zoneFile === undefined)
       throw new UsageError('--skip-faulty-lines needs --zone-file.');
     const spec = {
       domain,
-      zoneFile: zoneFile === undefined ? undefined : readZoneText(zoneFile),
+      zoneFile: zoneFile === undefined ? undefined : readEncodedText(zoneFile, { encoding }, session.printer),
       skipFaultyLines,
       dnssec,
     };
@@ -196,12 +197,4 @@ function withUsageErrors<Value>(read: () => Value): Value {
   } catch (error) {
     throw error instanceof DnsFault ? new UsageError(`The record is not valid: ${error.message}.`) : error;
   }
-}
-
-function readZoneText(file: string): string {
-  const { text, isDamaged } = readText(file);
-  // Old files often have Latin-1 in their comments, where it does no harm.
-  if (isDamaged && /^[^;\n]*\uFFFD|"[^"\n]*\uFFFD[^"\n]*"/m.test(text))
-    throw new UsageError(`${file} has records that are not in UTF-8. Convert the file with iconv.`);
-  return text;
 }

@@ -125,7 +125,7 @@ async function start(
   const { name, witnessName, addresses, storeDevice, acceptWarnings } = options;
   const body = omitUnset({
     ...toRunFields(options),
-    joinKey: key === '-' ? readText('-').text : key,
+    joinKey: key === '-' ? readText('-') : key,
     name,
     witnessKey: options.witness,
     witnessName,

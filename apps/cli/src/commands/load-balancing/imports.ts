@@ -1,7 +1,6 @@
 import { dirname } from 'node:path';
 import { Option, type Command } from 'commander';
 import { unwrap, type Schemas } from '#libs/api-client';
-import { messageOf } from '#libs/errors';
 import {
   asChange,
   changeQuery,
@@ -15,7 +14,7 @@ import { listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import { asList, wholeNumber } from '../../options.js';
 import type { Column } from '../../output/table.js';
 import type { Session, SessionOf } from '../../session.js';
-import { readText } from '../../text-file.js';
+import { type EncodingOption, encodingOption, readEncodedText } from '../../text-file.js';
 import { includedFiles } from './included-files.js';
 
 type ImportView = Schemas['ImportView'];
@@ -49,7 +48,7 @@ const SERVICES: readonly Column<FoundService>[] = [
   { heading: 'ON ADOPTION', cell: shadowText },
 ];
 
-interface FileOptions {
+interface FileOptions extends EncodingOption {
   readonly director?: string;
   readonly configId?: string;
   readonly dryRun?: boolean;
@@ -135,23 +134,25 @@ function addSources(noun: Command, sessionOf: SessionOf): void {
     ['table <file>', 'ipvsadm-save', 'import the output of "ipvsadm -Sn"'],
   ] as const;
   for (const [usage, source, about] of sources) {
-    const command = withDirector(noun.command(usage)).description(about);
+    const command = withDirector(noun.command(usage)).description(about).addOption(encodingOption());
     if (source === 'keepalived')
       command.option(
         '--config-id <name>',
         "the value of keepalived's -i option, which selects lines that start with @name",
       );
     command.action(async (file: string, options: FileOptions, self: Command) => {
-      const text = textOf(file);
+      const session = sessionOf(self);
+      const read = (path: string): string => readEncodedText(path, options, session.printer);
+      const text = read(file);
       const { configId } = options;
-      const files = source === 'keepalived' ? await includedFiles(text, dirname(file), configId) : [];
+      const files = source === 'keepalived' ? await includedFiles(text, dirname(file), configId, read) : [];
       const body = {
         source,
         text,
         ...(files.length === 0 ? {} : { files }),
         ...(configId === undefined ? {} : { configId }),
       };
-      await create(sessionOf(self), body, options);
+      await create(session, body, options);
     });
   }
   withDirector(noun.command('director'))
@@ -171,14 +172,6 @@ async function create(session: Session, body: Schemas['CreateImport'], options: 
     body: { ...body, ...(directorId === undefined ? {} : { directorId }) },
   });
   show(session, unwrap(answer).body);
-}
-
-function textOf(file: string): string {
-  try {
-    return readText(file).text;
-  } catch (error) {
-    throw new UsageError(`${file} cannot be read: ${messageOf(error)}.`);
-  }
 }
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;

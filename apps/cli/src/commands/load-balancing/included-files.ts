@@ -1,12 +1,14 @@
 import { readdir } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
-import { readText } from '../../text-file.js';
+import { readText, UnreadableFile } from '../../text-file.js';
 
 /** An included file, in the form in which it is uploaded with keepalived.conf. */
 interface IncludedFile {
   readonly path: string;
   readonly text: string;
 }
+
+type ReadFile = (path: string) => string;
 
 /** Expands a path or glob pattern. `realOf` maps a path in the configuration to the path on this disk. */
 async function expandGlob(
@@ -29,11 +31,12 @@ async function expandGlob(
     .sort();
 }
 
-function textAt(path: string): string | null {
+function textAt(path: string, read: ReadFile): string | null {
   try {
-    return readText(path).text;
-  } catch {
-    return null;
+    return read(path);
+  } catch (error) {
+    if (error instanceof UnreadableFile) return null;
+    throw error;
   }
 }
 
@@ -42,7 +45,12 @@ function textAt(path: string): string | null {
  * skipped, because the import reports them. Paths below /etc/keepalived are first searched in `directory`, so that a
  * copy of the configuration can be imported from anywhere.
  */
-export async function includedFiles(text: string, directory: string, configId?: string): Promise<IncludedFile[]> {
+export async function includedFiles(
+  text: string,
+  directory: string,
+  configId?: string,
+  read: ReadFile = readText,
+): Promise<IncludedFile[]> {
   const reader = await import('#libs/keepalived');
   const files = new Map<string, string>();
   const sought = new Set<string>();
@@ -58,7 +66,7 @@ export async function includedFiles(text: string, directory: string, configId?: 
       sought.add(place);
       for (const realOf of [inCopy, (same: string) => same]) {
         const found = (await expandGlob(place, reader.globOf, realOf)).flatMap((one) => {
-          const content = textAt(realOf(one));
+          const content = textAt(realOf(one), read);
           return content === null ? [] : [[nameOf(one), content] as const];
         });
         for (const [name, content] of found) files.set(name, content);

@@ -7,11 +7,12 @@ import { UsageError } from '../../exit-codes.js';
 import { many, omitUnset, wholeNumber } from '../../options.js';
 import { sizeText } from '../../output/sizes.js';
 import type { Column } from '../../output/table.js';
+import type { Printer } from '../../output/printer.js';
 import type { Prompt } from '../../prompt.js';
-import { readText } from '../../text-file.js';
+import { type EncodingOption, encodingOption, readEncodedText, readText } from '../../text-file.js';
 import { siteOf } from '../sites/lookup/find-site.js';
 
-interface FetchOptions {
+interface FetchOptions extends EncodingOption {
   readonly list?: string;
   readonly user?: string;
   readonly port?: number;
@@ -74,6 +75,7 @@ export function addMailboxTools(mailboxes: Command, sessionOf: SessionOf, prompt
       '--list <file>',
       'fetch many mailboxes: CSV lines of address, password and optional user name, or - for stdin',
     )
+    .addOption(encodingOption())
     .option('--user <name>', 'the user name on the other server, if it is not the address')
     .option('--port <number>', 'by default 993, or 143 with --starttls', wholeNumber)
     .option('--starttls', 'connect without TLS, and then switch to it')
@@ -90,20 +92,26 @@ export function addMailboxTools(mailboxes: Command, sessionOf: SessionOf, prompt
         const settings = omitUnset({
           port: options.port,
           encryption: options.starttls === true ? ('starttls' as const) : undefined,
-          caCertificate: options.serverCa === undefined ? undefined : readText(options.serverCa).text,
+          caCertificate: options.serverCa === undefined ? undefined : readText(options.serverCa),
           skippedFolders: options.skipFolder,
           addsMailboxes: options.add,
           layout: options.layout,
         });
-        const body = { host, list: await readList(address, options, prompt), ...settings };
+        const body = { host, list: await readList(address, options, prompt, session.printer), ...settings };
         const { operation } = unwrap(await session.api.POST('/api/v1/sites/{id}/import/imap', { params, body })).body;
         if (operation !== null) await session.follow(operation, FETCH_SECONDS);
       },
     );
 }
 
-async function readList(address: string | undefined, { list, user }: FetchOptions, prompt: Prompt): Promise<string> {
-  if (list !== undefined && address === undefined && user === undefined) return readText(list).text;
+async function readList(
+  address: string | undefined,
+  { list, user, encoding }: FetchOptions,
+  prompt: Prompt,
+  printer: Printer,
+): Promise<string> {
+  if (list !== undefined && address === undefined && user === undefined)
+    return readEncodedText(list, { encoding }, printer);
   if (list !== undefined || address === undefined)
     throw new UsageError('Specify either an address, with --user if needed, or --list.');
   const cells = [address, await prompt.secret(`Password of ${user ?? address} on the other server: `), user ?? ''];

@@ -42,7 +42,7 @@ export async function readMailOptions(options: MailOptions, prompt: Prompt): Pro
   const spec: MailSpec = { host, from: mailFrom };
   if (port !== undefined) spec.port = Number(port);
   if (mailTls !== undefined) spec.tls = mailTls;
-  if (mailCa !== undefined) spec.ca = mailCa === NONE ? null : readText(mailCa).text;
+  if (mailCa !== undefined) spec.ca = mailCa === NONE ? null : readText(mailCa);
   if (mailUser === undefined) return spec;
   if (mailUser === NONE) return { ...spec, userName: null };
   return { ...spec, userName: mailUser, password: await prompt.secret(`SMTP password of ${mailUser}: `) };

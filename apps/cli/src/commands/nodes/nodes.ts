@@ -236,7 +236,7 @@ function joinOf(key: string | undefined, { request, roles, addresses }: JoinOpti
   if ((key === undefined) === (request === undefined)) throw new UsageError('Specify either a join key or --request.');
   return {
     ...(request === undefined ? {} : { joinRequestId: request }),
-    ...(key === undefined ? {} : { joinKey: key === '-' ? readText('-').text : key }),
+    ...(key === undefined ? {} : { joinKey: key === '-' ? readText('-') : key }),
     // The cast is safe because the API validates the value.
     roles: roles as Schemas['MachineRole'][],
     ...(addresses === undefined ? {} : { addresses }),

@@ -112,7 +112,7 @@ export async function readCredential(
   prompt: Prompt,
 ): Promise<{ readonly credential?: string }> {
   if (keyFile !== undefined) {
-    const { text } = readText(keyFile);
+    const text = readText(keyFile);
     if (!/-----BEGIN |^PuTTY-/.test(text)) throw new UsageError(`${keyFile} is not a private key.`);
     return { credential: text };
   }

@@ -268,8 +268,8 @@ function specOf(options: SiteOptions): Omit<Schemas['SiteSpecPatch'], 'domains'>
       ? {}
       : {
           certificate: {
-            chain: readText(certificate).text,
-            ...(key === undefined ? {} : { key: readText(key).text }),
+            chain: readText(certificate),
+            ...(key === undefined ? {} : { key: readText(key) }),
             ...(redirect === undefined ? {} : { redirect }),
           },
         }),

@@ -7,7 +7,7 @@ import { addKindCommands } from '../../kinds/kind-commands.js';
 import { KindRequests } from '../../kinds/kind-requests.js';
 import type { Column } from '../../output/table.js';
 import type { Session, SessionOf } from '../../session.js';
-import { readText } from '../../text-file.js';
+import { type EncodingOption, encodingOption, readEncodedText } from '../../text-file.js';
 
 type Item = Schemas['SmsBlockListItemView'];
 
@@ -18,7 +18,7 @@ const COLUMNS: readonly Column<Item>[] = [
   { heading: 'NUMBERS', cell: ({ status }) => status.count },
 ];
 
-interface AddOptions extends ControlledOptions {
+interface AddOptions extends ControlledOptions, EncodingOption {
   readonly file?: string;
 }
 
@@ -35,12 +35,16 @@ export function addSmsBlocked(sms: Command, sessionOf: SessionOf): void {
   asControlledChange(noun.command('add <list> [number...]'))
     .description('add numbers to a block list, creating it if needed; "+44 79*" blocks a prefix')
     .option('-f, --file <path>', 'read numbers from a file, one per line or as CSV; "-" reads standard input')
+    .addOption(encodingOption())
     .action(async (name: string, numbers: string[], options: AddOptions, command: Command) => {
       const { file } = options;
       if (numbers.length === 0 && file === undefined)
         throw new UsageError('Specify phone numbers, or a file of numbers with --file.');
       const session = sessionOf(command);
-      const spec = { added: numbers.join('\n'), ...(file === undefined ? {} : { file: readText(file).text }) };
+      const spec = {
+        added: numbers.join('\n'),
+        ...(file === undefined ? {} : { file: readEncodedText(file, options, session.printer) }),
+      };
       const lists = new KindRequests<Item>(session, kind);
       const isThere = (await lists.list({ search: name })).items.some((list) => list.name === name);
       if (isThere) return change(session, name, spec, options);

@@ -7,12 +7,13 @@ import { UsageError } from '../../exit-codes.js';
 import { listAll, type ListQuery } from '../../lookup.js';
 import { omitUnset } from '../../options.js';
 import { type Column, renderTable } from '../../output/table.js';
-import { readText } from '../../text-file.js';
+import { type EncodingOption, encodingOption, readEncodedText } from '../../text-file.js';
 import { accountOf } from './messages.js';
 
 type Plan = Schemas['SmsCampaignPlanView'];
 
-interface SendOptions extends Pick<Schemas['NewSmsCampaign'], 'group' | 'numberColumn' | 'from' | 'class'> {
+interface SendOptions
+  extends EncodingOption, Pick<Schemas['NewSmsCampaign'], 'group' | 'numberColumn' | 'from' | 'class'> {
   readonly file?: string;
   readonly account?: string;
   readonly at?: string;
@@ -62,6 +63,7 @@ export function addSmsCampaigns(sms: Command, sessionOf: SessionOf): void {
     .command('send <text>')
     .description("send a text, in which {column} stands for each recipient's cell")
     .option('-f, --file <path>', 'CSV file with the recipients; "-" reads standard input')
+    .addOption(encodingOption())
     .option('--number-column <heading>', 'the column with the recipients, if several have phone numbers')
     .option('--group <name>', 'send to a contact group instead of a file')
     .option('--from <sender>', 'sender ID (default: the first sender of the account)')
@@ -69,20 +71,22 @@ export function addSmsCampaigns(sms: Command, sessionOf: SessionOf): void {
     .addOption(new Option('--class <class>', 'priority class (default: bulk)').choices(SMS_CLASSES))
     .option('--at <time>', 'when to begin, such as 2026-12-24T09:00:00Z')
     .option('--dry-run', 'show the messages and the skipped rows, and send nothing')
-    .action(async (text: string, { file, account, at: sendAt, dryRun, ...rest }: SendOptions, command: Command) => {
-      if ((file === undefined) === (rest.group === undefined))
-        throw new UsageError('Specify either --file or --group.');
-      const session = sessionOf(command);
-      const csv = file === undefined ? undefined : readText(file).text;
-      const request = {
-        params: { header: idempotent() },
-        body: { text, ...rest, ...omitUnset({ csv, sendAt }), ...(await accountOf(session, account)) },
-      };
-      const { body } = dryRun
-        ? unwrap(await session.api.POST('/api/v1/sms/campaign-previews', request))
-        : unwrap(await session.api.POST('/api/v1/sms/campaigns', request));
-      session.printer.text(describePlan(body), body);
-    });
+    .action(
+      async (text: string, { file, encoding, account, at: sendAt, dryRun, ...rest }: SendOptions, command: Command) => {
+        if ((file === undefined) === (rest.group === undefined))
+          throw new UsageError('Specify either --file or --group.');
+        const session = sessionOf(command);
+        const csv = file === undefined ? undefined : readEncodedText(file, { encoding }, session.printer);
+        const request = {
+          params: { header: idempotent() },
+          body: { text, ...rest, ...omitUnset({ csv, sendAt }), ...(await accountOf(session, account)) },
+        };
+        const { body } = dryRun
+          ? unwrap(await session.api.POST('/api/v1/sms/campaign-previews', request))
+          : unwrap(await session.api.POST('/api/v1/sms/campaigns', request));
+        session.printer.text(describePlan(body), body);
+      },
+    );
 
   noun
     .command('cancel <id>')

@@ -161,8 +161,8 @@ function certificateOf({ certificate, key }: SettingsOptions): Pick<Schemas['Sms
   if (certificate === undefined && key !== undefined) throw new UsageError('--key needs --certificate.');
   if (certificate === undefined) return {};
   if (certificate === 'none') return { certificate: null };
-  const chain = readText(certificate).text;
-  return { certificate: { chain, key: key === undefined ? chain : readText(key).text } };
+  const chain = readText(certificate);
+  return { certificate: { chain, key: key === undefined ? chain : readText(key) } };
 }
 
 function addSettings(sms: Command, sessionOf: SessionOf): void {

@@ -82,7 +82,11 @@ function buildMessage(
       if (value === undefined) return { line, reason: `The cell for {${piece.name}} is empty.` };
       if (/[\0\ufffd]/.test(value))
         throw invalidInput([
-          { pointer: '/csv', message: `has a damaged character in line ${line}: save the file as "CSV UTF-8"` },
+          {
+            pointer: '/csv',
+            message: `has a damaged character in line ${line}, because it was read in the wrong encoding`,
+            hint: 'Choose the encoding of the file, or save it as "CSV UTF-8".',
+          },
         ]);
       text += value;
     }

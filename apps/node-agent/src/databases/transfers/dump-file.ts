@@ -3,11 +3,11 @@ import { open } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { pipeline, type Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { DomainError } from '#libs/errors';
 import { BUFFER_BYTES } from './temporary-dumps.js';
 
 const GZIP = '1f8b';
-const UTF_16 = 'fffe';
 /** Formats that have to be unpacked first, by their first bytes. */
 const PACKED = [
   { magic: '504b0304', format: 'a ZIP archive', program: 'unzip' },
@@ -37,7 +37,8 @@ export function chooseDecoder(name: string, head: string): (file: Readable) => A
     throw new DomainError('invalid-input', `${name} is not an SQL dump. Its name must end in .sql or .sql.gz.`);
   // The pipeline passes an error of the file on to the reader of the returned stream.
   if (head.startsWith(GZIP)) return (file) => pipeline(file, createGunzip(), () => undefined);
-  return head.startsWith(UTF_16) ? readAsUtf8 : (file) => file;
+  const encoding = getBOMEncoding(Buffer.from(head, 'hex')) ?? 'utf-8';
+  return encoding === 'utf-8' ? (file) => file : (file) => readAsUtf8(file, encoding);
 }
 
 async function readHead(path: string): Promise<string> {
@@ -51,6 +52,8 @@ async function readHead(path: string): Promise<string> {
 }
 
 /** PowerShell writes the output of a program as UTF-16, which the server cannot read. */
-async function* readAsUtf8(file: Readable): AsyncGenerator<Buffer> {
-  for await (const text of file.setEncoding('utf16le') as AsyncIterable<string>) yield Buffer.from(text);
+async function* readAsUtf8(file: Readable, encoding: string): AsyncGenerator<Buffer> {
+  const decoder = new TextDecoder(encoding, { fatal: true });
+  for await (const chunk of file as AsyncIterable<Buffer>) yield Buffer.from(decoder.decode(chunk, { stream: true }));
+  decoder.decode();
 }

@@ -7,9 +7,10 @@ import { KindForm } from '../../kinds/kind-form.js';
 import { KindPage } from '../../kinds/kind-page.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
+import { decodeFile, type PickedFile } from '../../ui/files/decode-file.js';
 import type { Column } from '../../ui/table/columns.js';
 import { wordsIn } from '../../ui/typed.js';
-import { readText, SpreadsheetPicker } from './spreadsheet-picker.js';
+import { SpreadsheetPicker } from './spreadsheet-picker.js';
 
 type List = Schemas['SmsBlockListItemView'];
 const t = texts.smsBlocked;
@@ -21,7 +22,7 @@ const COLUMNS: readonly Column<List>[] = [
 
 function BlockListForm({ present, onClose }: { present: List | null; onClose: () => void }): ReactElement {
   const [added, setAdded] = useState('');
-  const [file, setFile] = useState<File | null>(null);
+  const [file, setFile] = useState<PickedFile | null>(null);
   const [taken, setTaken] = useState('');
   const wanted = { added: added.trim(), ...(taken.trim() === '' ? {} : { removed: wordsIn(taken) }) };
   return (
@@ -30,7 +31,7 @@ function BlockListForm({ present, onClose }: { present: List | null; onClose: ()
       words={t}
       present={present}
       spec={wanted}
-      readMore={async () => (file === null ? {} : { file: await readText(file) })}
+      readMore={() => Promise.resolve(file === null ? {} : { file: decodeFile(file) })}
       onClose={onClose}
     >
       <Field label={t.numbers} help={t.numbersHelp} pointer="/spec/added">
@@ -46,7 +47,7 @@ function BlockListForm({ present, onClose }: { present: List | null; onClose: ()
           />
         )}
       </Field>
-      <SpreadsheetPicker file={file} onChange={setFile} />
+      <SpreadsheetPicker pointer="/spec/file" file={file} onChange={setFile} />
       {present !== null && (
         <TextField label={t.taken} help={t.takenHelp} value={taken} onChange={setTaken} pointer="/spec/removed" />
       )}

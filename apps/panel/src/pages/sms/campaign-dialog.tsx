@@ -10,7 +10,8 @@ import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog } from '../../ui/dialogs/form-dialog.js';
 import { LinesField } from '../../ui/dialogs/lines-field.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
-import { readText, SpreadsheetPicker } from './spreadsheet-picker.js';
+import { decodeFile, type PickedFile } from '../../ui/files/decode-file.js';
+import { SpreadsheetPicker } from './spreadsheet-picker.js';
 
 type Plan = Schemas['SmsCampaignPlanView'];
 const t = texts.smsCampaigns;
@@ -47,7 +48,7 @@ function PlanSummary({ rows, messages, parts, samples, skipped }: Plan): ReactEl
 /** Asks for the recipients and the text, and shows a preview before anything is sent. */
 export function CampaignDialog({ onClose }: { onClose: () => void }): ReactElement {
   const [draft, setDraft] = useState({ text: '', group: '', from: '', numberColumn: '', sendAt: '' });
-  const [file, setFile] = useState<File | null>(null);
+  const [file, setFile] = useState<PickedFile | null>(null);
   const [chosenAccount, setAccount] = useState<string | null>(null);
   const [previewed, setPreviewed] = useState<Previewed | null>(null);
   // A dialog also asks to be closed after its submission, and the first one must then give way to the preview.
@@ -65,7 +66,7 @@ export function CampaignDialog({ onClose }: { onClose: () => void }): ReactEleme
     const fields = { ...draft, accountId, sendAt: draft.sendAt && new Date(draft.sendAt).toISOString() };
     const body = {
       ...Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== '')),
-      ...(draft.group === '' && file !== null ? { csv: await readText(file) } : {}),
+      ...(draft.group === '' && file !== null ? { csv: decodeFile(file) } : {}),
       text: draft.text,
     };
     const plan = await answerOf(api.POST('/api/v1/sms/campaign-previews', { body }));
@@ -111,7 +112,7 @@ export function CampaignDialog({ onClose }: { onClose: () => void }): ReactEleme
         {...bind('group')}
         options={[['', t.file], ...groups.map(({ name }) => [name, t.group(name)] as const)]}
       />
-      {draft.group === '' && <SpreadsheetPicker file={file} onChange={setFile} />}
+      {draft.group === '' && <SpreadsheetPicker pointer="/csv" file={file} onChange={setFile} />}
       <LinesField label={words.text} help={t.textHelp} rows={4} {...bind('text')} />
       <Choice
         label={words.account}

@@ -11,6 +11,25 @@ const asianEncodings = {
 /** English texts for choosing the encoding of a file, or of the names in an archive. */
 export const encodings = {
   option: (language: string, encoding: string) => `${language} (${encoding})`,
+  text: {
+    label: 'Encoding',
+    help: (sample: string) => `The file is not in UTF-8. Choose the encoding in which this line is correct: ${sample}`,
+    languages: {
+      'utf-8': 'Unicode',
+      'windows-1252': 'Western European',
+      macintosh: 'Western European on a Mac',
+      'windows-1250': 'Central European',
+      'windows-1257': 'Baltic',
+      'windows-1251': 'Cyrillic',
+      'windows-1253': 'Greek',
+      'windows-1254': 'Turkish',
+      'windows-1255': 'Hebrew',
+      'windows-1256': 'Arabic',
+      ...asianEncodings,
+      'windows-1258': 'Vietnamese',
+      'utf-16le': 'Unicode',
+    },
+  },
   zip: {
     label: 'Encoding of the names',
     help: 'Choose the language of the computer that made the ZIP archive.',

@@ -81,7 +81,9 @@ export const files = {
     overwrite: 'Overwrite with my version',
     reload: 'Discard mine and reload',
     encoding: 'Encoding',
-    encodingHelp: 'This file is not in UTF-8. Text that you do not change keeps its bytes, whichever you choose.',
+    chooseEncoding: 'Choose an encoding',
+    encodingHelp:
+      'This file is not in UTF-8. Text that you do not change keeps its bytes, whichever encoding you choose.',
     position: (line: number) => `Line ${line}`,
     lineEnds: { '\n': 'LF', '\r\n': 'CRLF', '\r': 'CR' },
     notText: 'This is not a text file. Download it to open it.',

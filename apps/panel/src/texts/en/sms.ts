@@ -426,6 +426,7 @@ export const sms = {
     count: 'Numbers',
     numbers: 'Numbers to add',
     numbersHelp: 'Enter one number per line, in any common format. +44 79* matches every number with that prefix.',
+    fileLabel: 'File',
     file: 'Choose a file',
     fileHelp: 'Use a plain list or a CSV file from a spreadsheet.',
     taken: 'Numbers to remove',

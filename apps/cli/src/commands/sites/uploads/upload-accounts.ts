@@ -1,12 +1,11 @@
 import { randomBytes } from 'node:crypto';
-import { readFile } from 'node:fs/promises';
 import { type Command, Option } from 'commander';
 import type { Schemas } from '#libs/api-client';
-import { messageOf } from '#libs/errors';
 import { kindOf } from '#libs/kinds';
 import { readPublicKeys } from '#libs/uploads';
 import type { ControlledOptions } from '../../../change.js';
 import type { SessionOf } from '../../../session.js';
+import { readIntactText } from '../../../text-file.js';
 import { UsageError } from '../../../exit-codes.js';
 import { fieldColumns } from '../../../kinds/field-columns.js';
 import { addKindCommands } from '../../../kinds/kind-commands.js';
@@ -72,18 +71,14 @@ const declare: SpecFlags<Account, Options>['declare'] = (command, verb) => {
 
 async function toSpec(input: FlagInput<Account, Options>, prompt: Prompt): Promise<object> {
   const { keyFile, removeKeys, ftps } = input.options;
-  const publicKeys = removeKeys === true ? [] : keyFile && (await Promise.all(keyFile.map(readKeyFile))).flat();
+  const publicKeys = removeKeys === true ? [] : keyFile && keyFile.flatMap(readKeyFile);
   const password = await readPassword(input, prompt);
   return Object.fromEntries(Object.entries({ publicKeys, password, ftps }).filter(([, value]) => value !== undefined));
 }
 
 /** Reads the keys here, so that a private key that was named by mistake never leaves this host. */
-async function readKeyFile(file: string): Promise<string[]> {
-  const bytes = await readFile(file).catch((error: unknown) => {
-    throw new UsageError(`Cannot read the key file: ${messageOf(error)}`);
-  });
-  // Windows PowerShell writes redirected output as UTF-16.
-  const read = readPublicKeys([bytes.toString(bytes[0] === 0xff ? 'utf16le' : 'utf8')]);
+function readKeyFile(file: string): string[] {
+  const read = readPublicKeys([readIntactText(file)]);
   if ('fault' in read) throw new UsageError(`${file} ${read.fault}.`);
   if (read.keys.length === 0) throw new UsageError(`${file} contains no public key.`);
   return read.keys;

@@ -1,4 +1,5 @@
 import { crc32 } from 'node:zlib';
+import { legacyHookDecode, normalizeEncoding } from '@exodus/bytes/encoding.js';
 import { Parser } from 'htmlparser2';
 import { isText, type Resource } from './fetch-resource.js';
 
@@ -41,14 +42,9 @@ export const isHtml = ({ type }: Resource): boolean => type === 'text/html' || t
 /** Reads a page in the character set that a browser would use, so that a wrong one shows up as different text. */
 function decodeBody(resource: Resource): string {
   const { body, charset } = resource;
-  const hasMark = body.subarray(0, 3).toString() === '\ufeff';
-  if (hasMark || !isHtml(resource)) return new TextDecoder().decode(body);
+  if (!isHtml(resource)) return legacyHookDecode(body);
   const declared = /<meta[^<>]{1,200}charset=["']?([\w-]+)/i.exec(body.toString('latin1', 0, 8192))?.[1];
-  try {
-    return new TextDecoder(charset ?? declared ?? 'windows-1252').decode(body);
-  } catch {
-    return body.toString('latin1');
-  }
+  return legacyHookDecode(body, normalizeEncoding(charset ?? declared ?? '') ?? 'windows-1252');
 }
 
 function addReference(

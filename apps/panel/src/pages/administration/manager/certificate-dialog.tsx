@@ -7,6 +7,7 @@ import { texts } from '../../../texts/index.js';
 import { day } from '../../../texts/times.js';
 import { Field } from '../../../ui/dialogs/field.js';
 import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
+import { decodeFile, readPickedFile } from '../../../ui/files/decode-file.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
 import { useToasts } from '../../../ui/toasts/toasts.js';
 import { managerQuery, type Manager } from './manager-query.js';
@@ -26,7 +27,7 @@ interface PemFieldProps {
 function PemField({ value, onChange, ...field }: PemFieldProps): ReactElement {
   const files = useRef<HTMLInputElement>(null);
   const read = async (chosen: FileList | null): Promise<void> => {
-    onChange((await Promise.all([...(chosen ?? [])].map((file) => file.text()))).join('\n'));
+    onChange((await Promise.all([...(chosen ?? [])].map(readPickedFile))).map(decodeFile).join('\n'));
   };
   return (
     <Field {...field}>

@@ -17,7 +17,21 @@ interface FileEditorProps {
 }
 
 const t = texts.files;
-const ENCODINGS = LEGACY_ENCODINGS.map((name): [string, string] => [name, name]);
+const ENCODINGS = [['', t.chooseEncoding] as const, ...LEGACY_ENCODINGS.map((name) => [name, name] as const)];
+
+function EncodingChoice({ editing }: { editing: ReturnType<typeof useEditing> }): ReactElement {
+  return (
+    <fieldset className="file-encoding" disabled={editing.isChanged}>
+      <Choice
+        label={t.encoding}
+        help={t.encodingHelp}
+        value={editing.file?.encoding ?? ''}
+        options={ENCODINGS}
+        onChange={editing.chooseEncoding}
+      />
+    </fieldset>
+  );
+}
 
 function TextArea({ file, editing }: { file: TextFile; editing: ReturnType<typeof useEditing> }): ReactElement {
   const { text, isChanged, saving } = editing;
@@ -46,17 +60,7 @@ function TextArea({ file, editing }: { file: TextFile; editing: ReturnType<typeo
         <span>{[t.position(line), file.encoding.toUpperCase(), t.lineEnds[file.usualLineEnd]].join(' · ')}</span>
         <span role="status">{isChanged ? t.unsaved : saving.isSuccess && t.saved}</span>
       </p>
-      {!file.encoding.startsWith('utf') && (
-        <fieldset className="file-encoding" disabled={isChanged}>
-          <Choice
-            label={t.encoding}
-            help={t.encodingHelp}
-            value={file.encoding}
-            options={ENCODINGS}
-            onChange={editing.chooseEncoding}
-          />
-        </fieldset>
-      )}
+      {!file.encoding.startsWith('utf') && <EncodingChoice editing={editing} />}
     </>
   );
 }
@@ -81,13 +85,11 @@ export function FileEditor({ siteId, path, onClose }: FileEditorProps): ReactEle
       <ModalHeader title={path} labelId={id} />
       <ModalBody>
         <Loaded query={stored}>
-          {({ bytes }) =>
-            file === null ? (
-              <p>{bytes === null ? t.tooLarge : t.notText}</p>
-            ) : (
-              <TextArea file={file} editing={editing} />
-            )
-          }
+          {({ bytes }) => {
+            if (file !== null) return <TextArea file={file} editing={editing} />;
+            if (bytes === null) return <p>{t.tooLarge}</p>;
+            return bytes.includes(0) ? <p>{t.notText}</p> : <EncodingChoice editing={editing} />;
+          }}
         </Loaded>
       </ModalBody>
       <div className="dialog-error">

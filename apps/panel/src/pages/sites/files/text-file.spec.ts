@@ -23,13 +23,18 @@ describe('editing a text file', () => {
     ['UTF-8 with a byte order mark', '\xef\xbb\xbfx', '\xef\xbb\xbf\xc3\xa9\ny'],
     ['UTF-16', '\xff\xfex\0\r\0\n\0', '\xff\xfe\xe9\0\r\0\n\0y\0\r\0\n\0'],
     ['mixed line ends', 'a\r\na\nx\na\r\na\n', 'a\r\na\n\xc3\xa9\ny\na\r\na\n'],
-  ])('writes new lines into %s', (_name, before, after) => {
-    expect(edit(bytesOf(before), (text) => text.replace('x', 'é\ny'))).toEqual(bytesOf(after));
+  ])('writes new lines into %s', (name, before, after) => {
+    const encoding = name.startsWith('Latin-1') ? 'windows-1252' : undefined;
+    expect(edit(bytesOf(before), (text) => text.replace('x', 'é\ny'), encoding)).toEqual(bytesOf(after));
   });
 
   it('refuses a character that the encoding lacks, unless the right encoding is chosen', () => {
-    expect(() => edit(bytesOf('\xe4'), (text) => `${text}а`)).toThrow(UnencodableCharacter);
+    expect(() => edit(bytesOf('\xe4'), (text) => `${text}а`, 'windows-1252')).toThrow(UnencodableCharacter);
     expect(edit(bytesOf('\xe4'), (text) => `${text}а`, 'windows-1251')).toEqual(bytesOf('\xe4\xe0'));
+  });
+
+  it('does not guess the encoding of a file that is not UTF-8', () => {
+    expect(decodeText(bytesOf('gr\xfc\xdf'))).toBeNull();
   });
 
   it('does not open an image', () => {

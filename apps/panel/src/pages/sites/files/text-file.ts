@@ -1,3 +1,5 @@
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
+
 type LineEnd = '\n' | '\r\n' | '\r';
 
 /** A file's text, with all that is needed to write it back as it was. */
@@ -14,22 +16,19 @@ export interface TextFile {
 export const LEGACY_ENCODINGS = ['windows-1252', 'windows-1250', 'windows-1251', 'iso-8859-2', 'koi8-r'] as const;
 const LINE_END = /\r\n?|\n/g;
 const BYTE_ORDER_MARK = '\ufeff';
-const UTF_16: Readonly<Record<string, string>> = { '255,254': 'utf-16le', '254,255': 'utf-16be' };
 
 export class UnencodableCharacter extends Error {}
 
-/** Returns null for a file that is not text. */
-export function decodeText(bytes: Uint8Array, legacyEncoding: string = LEGACY_ENCODINGS[0]): TextFile | null {
-  const unicode = UTF_16[bytes.subarray(0, 2).join()] ?? 'utf-8';
-  const asUnicode = decodeStrictly(bytes, unicode);
-  const whole = asUnicode ?? decodeStrictly(bytes, legacyEncoding);
+/** Returns null for a file that is not text in this encoding. */
+export function decodeText(bytes: Uint8Array, encoding: string = getBOMEncoding(bytes) ?? 'utf-8'): TextFile | null {
+  const whole = decodeStrictly(bytes, encoding);
   if (whole === null || whole.includes('\0')) return null;
   const byteOrderMark = whole.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : '';
   const lineEnds = (whole.match(LINE_END) ?? []) as LineEnd[];
   const isUsual = (end: LineEnd): boolean => lineEnds.filter((one) => one === end).length > lineEnds.length / 2;
   return {
     text: whole.slice(byteOrderMark.length).replaceAll(LINE_END, '\n'),
-    encoding: asUnicode === null ? legacyEncoding : unicode,
+    encoding,
     byteOrderMark,
     lineEnds,
     usualLineEnd: (['\r\n', '\r'] as const).find(isUsual) ?? '\n',

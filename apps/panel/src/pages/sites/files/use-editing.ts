@@ -3,7 +3,7 @@ import { useMemo, useState } from 'react';
 import { api, taggedAnswerOf } from '../../../api/client.js';
 import { describeProblem, siteFileUrl, uploadFile } from '../../../api/files.js';
 import { texts } from '../../../texts/index.js';
-import { decodeText, encodeText, LEGACY_ENCODINGS, type TextFile, UnencodableCharacter } from './text-file.js';
+import { decodeText, encodeText, type TextFile, UnencodableCharacter } from './text-file.js';
 
 interface StoredFile {
   /** Null if the file is too large to have a version. */
@@ -37,7 +37,7 @@ export function useEditing(siteId: string, path: string) {
   // A refetch would take over another editor's version as the base, and the next save would overwrite their work.
   const still = { staleTime: 'static', gcTime: 0, meta: { isStill: true } } as const;
   const stored = useQuery({ queryKey, queryFn: () => readStored(siteId, path), ...still });
-  const [encoding, setEncoding] = useState<string>(LEGACY_ENCODINGS[0]);
+  const [encoding, setEncoding] = useState<string>();
   const [draft, setDraft] = useState<string | null>(null);
   const bytes = stored.data?.bytes;
   const file = useMemo(() => (bytes ? decodeText(bytes, encoding) : null), [bytes, encoding]);
@@ -61,12 +61,15 @@ export function useEditing(siteId: string, path: string) {
       if (isChanged && !saving.isPending) saving.mutate(stored.data?.etag);
     },
     reload: async (): Promise<void> => {
-      if ((await stored.refetch()).isSuccess) setDraft(null);
+      if ((await stored.refetch()).isSuccess) {
+        setDraft(null);
+        setEncoding(undefined);
+      }
       saving.reset();
     },
     chooseEncoding: (name: string): void => {
       setDraft(null);
-      setEncoding(name);
+      setEncoding(name || undefined);
     },
   };
 }
