@@ -5,7 +5,7 @@ import { answerOf, api } from '../../api/client.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { ProblemCard } from '../../ui/problem-card.js';
-import { QrCode } from '../../ui/qr/qr-code.js';
+import { QrCode } from '../../ui/qr-code.js';
 import { span, useNow } from '../../ui/time.js';
 
 const t = texts.asking;

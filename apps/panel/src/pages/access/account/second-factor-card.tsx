@@ -8,7 +8,7 @@ import { useSession } from '../../../api/session.js';
 import { texts } from '../../../texts/index.js';
 import { TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
-import { QrCode } from '../../../ui/qr/qr-code.js';
+import { QrCode } from '../../../ui/qr-code.js';
 import { SecretDialog } from '../../../ui/secret/secret-dialog.js';
 import { useToasts } from '../../../ui/toasts/toasts.js';
 
