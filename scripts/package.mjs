@@ -1,15 +1,18 @@
 // Builds the packages for Debian 12 and newer:
 //   npm run package [-- --arch amd64|arm64] [--out DIR] [NAME…]      (default: all, for this machine, into dist/packages)
-// It needs dpkg-deb, and the npm registry the first time.
+// It needs dpkg-deb, and the network the first time. DIRECTORATE_NODE_SOURCE says where Node.js comes from.
 import { cpSync, mkdirSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { ensureBuilt } from './lib/ensure-built.mjs';
-import { PACKAGES, PROCESSORS } from './lib/package/contents.mjs';
-import { makeDeb } from './lib/package/deb.mjs';
 import { run } from './lib/process.mjs';
 import { PROJECT, Refusal } from './lib/project.mjs';
+import { useShippedNode } from './lib/runtime/use-shipped-node.mjs';
+
+await useShippedNode();
+const { ensureBuilt } = await import('./lib/ensure-built.mjs');
+const { PACKAGES, PROCESSORS } = await import('./lib/package/contents.mjs');
+const { makeDeb } = await import('./lib/package/deb.mjs');
 
 const [OWN] = Object.entries(PROCESSORS).find(([, name]) => name === process.arch) ?? [];
 
