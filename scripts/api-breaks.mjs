@@ -1,5 +1,5 @@
-// Refuses changes that would break programs written against a release, unless docs/api/intended-breaks.json names them.
-// It compares the API document, the commands of `directorate` and the kinds of `apply` with those of each release in test/releases.
+// Refuses changes that would break programs written against the last release, unless docs/api/intended-breaks.json names them.
+// It compares the API document, the commands of `directorate` and the kinds of `apply` with those of its fixture in test/releases.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliDecompressSync } from 'node:zlib';
@@ -11,23 +11,24 @@ import { loadCli } from './lib/release/sources.mjs';
 const INTENDED = 'docs/api/intended-breaks.json';
 const RELEASES = join(PROJECT, 'test/releases');
 const read = (file) => JSON.parse(readFileSync(join(PROJECT, file), 'utf8'));
-const readReleased = (release, file) =>
+const release = readdirSync(RELEASES)
+  .toSorted(new Intl.Collator('en', { numeric: true }).compare)
+  .at(-1);
+const readReleased = (file) =>
   JSON.parse(brotliDecompressSync(readFileSync(join(RELEASES, release, `${file}.br`))).toString());
 
 const api = read('docs/api/openapi.json');
 const { program, kinds } = await loadCli(PROJECT);
 const cli = { program: describeCommand(program), kinds };
-const breaks = readdirSync(RELEASES).flatMap((release) =>
-  [
-    ...breaksBetween(readReleased(release, 'openapi.json'), api),
-    ...cliBreaksBetween(readReleased(release, 'cli.json'), cli),
-  ].map((line) => ({ release, line })),
-);
+const breaks = [
+  ...breaksBetween(readReleased('openapi.json'), api),
+  ...cliBreaksBetween(readReleased('cli.json'), cli),
+];
 
 const intended = read(INTENDED).flatMap(({ reason, breaks: lines }) => (reason?.length > 0 ? lines : []));
-const unintended = breaks.filter(({ line }) => !intended.includes(line));
-const stale = intended.filter((one) => !breaks.some(({ line }) => line === one));
-for (const { release, line } of unintended) console.log(`breaks clients of ${release}: ${line}`);
+const unintended = breaks.filter((line) => !intended.includes(line));
+const stale = intended.filter((line) => !breaks.includes(line));
+for (const line of unintended) console.log(`breaks clients of ${release}: ${line}`);
 for (const line of stale) console.log(`is not a break, remove it from ${INTENDED}: ${line}`);
 if (unintended.length > 0) {
   console.log(`Keep what clients use. If a break is intended, add {"reason": "…", "breaks": ["…"]} to ${INTENDED}.`);

@@ -1,4 +1,4 @@
-// Finds changes in `directorate` that break scripts written for an older release. Descriptions and help texts are never
+// Finds changes in `directorate` that break scripts written for the last release. Descriptions and help texts are never
 // compared.
 
 /** The names, arguments and options of a commander command and its subcommands, hidden ones included. */
@@ -43,10 +43,12 @@ function compareCommands(where, before, after, inherited) {
     if (!wasMandatory) breaks.push(`${where} ${flags[0]}: is required`);
   }
   for (const command of before.commands) {
-    for (const name of command.names) {
-      const now = after.commands.find(({ names }) => names.includes(name));
-      if (now === undefined) breaks.push(`${where} ${name}: is gone`);
-      else breaks.push(...compareCommands(`${where} ${name}`, command, now, options));
+    const successors = command.names.map((name) => after.commands.find(({ names }) => names.includes(name)));
+    for (const [index, now] of successors.entries()) {
+      const path = `${where} ${command.names[index]}`;
+      if (now === undefined) breaks.push(`${path}: is gone`);
+      // The aliases of a command would only repeat its breaks.
+      else if (successors.indexOf(now) === index) breaks.push(...compareCommands(path, command, now, options));
     }
   }
   return breaks;

@@ -1,5 +1,4 @@
 import type { Command } from 'commander';
-import { currentFlagName } from './former-names.js';
 
 type Rewrite = readonly [RegExp, string | ((whole: string, first: string) => string)];
 
@@ -52,7 +51,9 @@ const OPTIONS: readonly Rewrite[] = [
 
 /** Converts an API field name to a flag. Some flags were renamed after release, while their fields were not. */
 const optionOf = (field: string): string =>
-  currentFlagName(`--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`);
+  field === 'insistOnAddresses'
+    ? '--ignore-address-conflicts'
+    : `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
 /** The rules in the order in which they apply. test/golden/hints.spec.ts checks them against the manager's hints. */
 export const CLI_REWRITES: readonly Rewrite[] = [[CHECK, checkOptions], ...COMMANDS, ...OPTIONS];

@@ -1,4 +1,4 @@
-import { Command, Help, Option } from 'commander';
+import { Command, Option } from 'commander';
 import { VERSION } from '#libs/config';
 import { addAccounts } from './commands/accounts/accounts.js';
 import { addPlans } from './commands/accounts/plans.js';
@@ -34,7 +34,6 @@ import { addRolling } from './commands/redundancy/rolling.js';
 import { addDatabases } from './commands/databases/databases.js';
 import { addFiles } from './commands/sites/files/files.js';
 import { addDns } from './commands/dns/dns.js';
-import { addFormerPlaces } from './commands/former-places.js';
 import { addMail } from './commands/mail/mail.js';
 import { addBackups } from './commands/backups/cluster-backups.js';
 import { addSites } from './commands/sites/sites.js';
@@ -51,7 +50,6 @@ import { addUsers } from './commands/access/users.js';
 import { addVirtualServices } from './commands/load-balancing/virtual-services.js';
 import { addWebhooks } from './commands/monitoring/webhooks.js';
 import { EXIT_MEANINGS } from './exit-codes.js';
-import { addFormerNames, hideFormerName } from './former-names.js';
 import { renderExamples } from './help/find-examples.js';
 import { FORMATS } from './output/printer.js';
 import { Session, type CliWorld, type GlobalOptions, type SessionOf } from './session.js';
@@ -81,10 +79,6 @@ export function buildCli(world: CliWorld): Command {
     .option('--curl', 'print the requests as curl commands; changes are not sent')
     .addHelpText('after', HELP_FOOTER)
     .addHelpText('afterAll', ({ command }) => renderExamples(command))
-    .configureHelp({
-      subcommandTerm: (command) => hideFormerName(command, new Help().subcommandTerm(command)),
-      commandUsage: (command) => hideFormerName(command, new Help().commandUsage(command)),
-    })
     .configureOutput({ writeOut: world.streams.out, writeErr: world.streams.err })
     .exitOverride();
   const sessionOf: SessionOf = (command) =>
@@ -124,7 +118,7 @@ export function buildCli(world: CliWorld): Command {
   addManagerPair(program, sessionOf);
 
   program.commandsGroup('Web hosting:');
-  const sites = addSites(program, sessionOf, world.prompt);
+  addSites(program, sessionOf, world.prompt);
   addFiles(program, sessionOf);
   addDatabases(program, sessionOf, world.prompt);
   addMail(program, sessionOf, world.prompt);
@@ -161,8 +155,6 @@ export function buildCli(world: CliWorld): Command {
   addHelpers(program, world.streams);
   program.helpCommand(true);
 
-  addFormerPlaces(program, sites, sessionOf, world.prompt);
   addVerbAliases(program);
-  addFormerNames(program);
   return program;
 }

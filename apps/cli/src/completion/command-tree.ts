@@ -1,5 +1,4 @@
 import type { Command, Option } from 'commander';
-import { listVisibleAliases } from '../former-names.js';
 import { findExamples } from '../help/find-examples.js';
 
 /** One option of a command. */
@@ -45,7 +44,7 @@ export function commandTree(command: Command, above: readonly string[] = []): Co
   const below = command.commands.length > 0 ? ['<command>'] : [];
   return {
     name: command.name(),
-    aliases: listVisibleAliases(command),
+    aliases: command.aliases(),
     path,
     description: command.description(),
     usage: [...path, ...args, ...below].join(' '),

@@ -66,7 +66,6 @@ describe('the flags of fields', () => {
     ['--quota 1K', { quotaMegabytes: 1 }],
     ['--quota 0', { quotaMegabytes: 0 }],
     ['--quota unlimited', { quotaMegabytes: null }],
-    ['--quota-megabytes 300', { quotaMegabytes: 300 }],
     ['--enable', { enabled: true }],
     ['--disable', { enabled: false }],
     ['--password', { password: 'typed' }],
@@ -78,7 +77,6 @@ describe('the flags of fields', () => {
     ['add', '', 'required option'],
     ['update', '--quota 2048', 'Add a unit'],
     ['update', '--quota 5G', 'from 0 to 4G'],
-    ['update', '--quota 1G --quota-megabytes 5', 'cannot be used with'],
     ['update', '--access all', 'Allowed choices'],
     ['update', '--enable --disable', 'cannot be used with'],
   ] as const)('refuse %s "%s"', async (verb, line, error) => {

@@ -7,7 +7,7 @@ import { commaList, duration, wholeNumber } from '../options.js';
 import { megabytesText } from '../output/sizes.js';
 import type { Prompt } from '../prompt.js';
 import { readText } from '../text-file.js';
-import { createSizeOptions, isSizeField } from './size-flags.js';
+import { toSizeOption, isSizeField } from './size-flags.js';
 import type { FlagInput, SpecFlags } from './spec-flags.js';
 
 type Input = Omit<FlagInput<unknown, ControlledOptions>, 'session'>;
@@ -68,7 +68,7 @@ function optionsOf(name: string, field: Field, verb: 'add' | 'update'): Option[]
         nullWord === undefined
           ? option('<number>').argParser(wholeNumber)
           : option(`<number|${nullWord}>`).argParser(numberOr(nullWord));
-      return isSizeField(name) ? createSizeOptions(count, field) : [count];
+      return [isSizeField(name) ? toSizeOption(count, field) : count];
     }
     case 'choice':
       return [option('<choice>').choices(field.choices)];
@@ -89,8 +89,7 @@ async function readField(name: string, field: Field, input: Input, prompt: Promp
   );
   if (field.type === 'secret') return readSecret(field, first === true, input, prompt);
   if (field.type === 'boolean') return second === true ? false : first;
-  const value = first ?? second;
-  return field.type === 'integer' && value !== undefined && value === field.nullMeans ? null : value;
+  return field.type === 'integer' && first !== undefined && first === field.nullMeans ? null : first;
 }
 
 /** A secret is never a flag's value, because other users of the host can see the arguments of a command. */

@@ -7,11 +7,11 @@ type IntegerField = Extract<Field, { type: 'integer' }>;
 /** The API counts such a field in MiB. The command line reads and prints it like every other size. */
 export const isSizeField = (name: string): boolean => name.endsWith('Megabytes');
 
-/** Creates `--quota <size>` as the successor of `--quota-megabytes <number>`, which stays as a hidden flag. */
-export function createSizeOptions(former: Option, field: IntegerField): Option[] {
-  const flags = former.flags.replace('-megabytes <number', ' <size');
-  const option = new Option(flags, former.description.replace(' in MiB', ', such as 2G,'));
-  return [option.argParser((text) => parseSize(text, field)).conflicts(former.attributeName()), former.hideHelp()];
+/** Turns `--quota-megabytes <number>`, which follows from the field's name, into `--quota <size>`. */
+export function toSizeOption(count: Option, field: IntegerField): Option {
+  const flags = count.flags.replace('-megabytes <number', ' <size');
+  const option = new Option(flags, count.description.replace(' in MiB', ', such as 2G,'));
+  return option.argParser((text) => parseSize(text, field));
 }
 
 function parseSize(text: string, { min, max, nullMeans }: IntegerField): number | string {

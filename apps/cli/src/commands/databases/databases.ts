@@ -55,7 +55,7 @@ export function addDatabases(program: Command, sessionOf: SessionOf, prompt: Pro
   addDatabaseServiceVerbs(databases.command('services').description('manage the MariaDB servers'), sessionOf, prompt);
 }
 
-export function addDatabaseVerbs(databases: Command, sessionOf: SessionOf, prompt: Prompt): void {
+function addDatabaseVerbs(databases: Command, sessionOf: SessionOf, prompt: Prompt): void {
   addKindCommands<Database, Database, ControlledOptions>(databases, sessionOf, {
     kind: database,
     columns: DATABASE_COLUMNS,
@@ -67,7 +67,7 @@ export function addDatabaseVerbs(databases: Command, sessionOf: SessionOf, promp
   addRemoved(databases, sessionOf);
 }
 
-export function addDatabaseUserVerbs(users: Command, sessionOf: SessionOf, prompt: Prompt): void {
+function addDatabaseUserVerbs(users: Command, sessionOf: SessionOf, prompt: Prompt): void {
   addKindCommands<User, User, ControlledOptions>(users, sessionOf, {
     kind: user,
     columns: [...fieldColumns(user), ...STATUS_COLUMNS],

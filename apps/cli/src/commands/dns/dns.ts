@@ -90,7 +90,7 @@ export function addDns(program: Command, sessionOf: SessionOf, prompt: Prompt): 
   addDnsServiceVerbs(dns.command('services').description("manage the cluster's name servers"), sessionOf, prompt);
 }
 
-export function addDnsServiceVerbs(noun: Command, sessionOf: SessionOf, prompt: Prompt): void {
+function addDnsServiceVerbs(noun: Command, sessionOf: SessionOf, prompt: Prompt): void {
   const service = kindOf('dns-service');
   addKindCommands(noun, sessionOf, {
     kind: service,
@@ -99,7 +99,7 @@ export function addDnsServiceVerbs(noun: Command, sessionOf: SessionOf, prompt: 
   });
 }
 
-export function addZoneVerbs(zones: Command, sessionOf: SessionOf): void {
+function addZoneVerbs(zones: Command, sessionOf: SessionOf): void {
   addKindCommands<Zone, Zone, ZoneOptions>(zones, sessionOf, {
     kind,
     columns: ZONE_COLUMNS,

@@ -43,16 +43,16 @@ function addObjectVerbs(
   addKindCommands(noun, sessionOf, { kind, columns, flags: fieldFlags(kind, prompt) });
 }
 
-export function addMailDomainVerbs(domains: Command, sessionOf: SessionOf, prompt: Prompt): void {
+function addMailDomainVerbs(domains: Command, sessionOf: SessionOf, prompt: Prompt): void {
   addObjectVerbs('mail-domain', domains, sessionOf, prompt);
   addDomainVerbs(domains, sessionOf);
 }
 
-export function addForwarderVerbs(forwarders: Command, sessionOf: SessionOf, prompt: Prompt): void {
+function addForwarderVerbs(forwarders: Command, sessionOf: SessionOf, prompt: Prompt): void {
   addObjectVerbs('mail-forwarder', forwarders, sessionOf, prompt);
 }
 
-export function addMailboxVerbs(mailboxes: Command, sessionOf: SessionOf, prompt: Prompt): void {
+function addMailboxVerbs(mailboxes: Command, sessionOf: SessionOf, prompt: Prompt): void {
   addObjectVerbs('mailbox', mailboxes, sessionOf, prompt);
   addMailboxTools(mailboxes, sessionOf, prompt);
   mailboxes

@@ -68,7 +68,7 @@ interface SiteOptions extends ControlledOptions, PhpOptions, RequestOptions, Wor
 }
 
 /** Adds `sites list | show | add | update | suspend | resume | remove | restore | purge | move | import | verify`. */
-export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt): Command {
+export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt): void {
   const noun = program.command('sites').alias('site').description('manage hosted web sites');
 
   asList(noun.command('list'))
@@ -207,7 +207,7 @@ export function addSites(program: Command, sessionOf: SessionOf, prompt: Prompt)
   addImports(noun, sessionOf);
   addCompare(noun, sessionOf);
   addMoves(noun, sessionOf);
-  return noun.addHelpText(
+  noun.addHelpText(
     'after',
     '\nSee also the commands "files", "databases", "mail", "dns" and "backups" of directorate.',
   );
