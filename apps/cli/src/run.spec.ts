@@ -187,6 +187,7 @@ describe(run.name, () => {
       state: 'degraded',
       reason: 'node-2 is down.',
       parts: [{ name: 'nodes', state: 'degraded', reason: '1 of 3 is down.' }],
+      problems: [],
       outages: 0,
       openAlarms: 1,
       unwatched: [{ from: '03:00', to: '03:10' }],

@@ -215,25 +215,3 @@ it('drains the node and hands its work over before it stops any server for a shu
     'ArbiterPart.passLead',
   ]);
 });
-
-it('reports only the fields of release 0.1 until a document says that the manager knows more', async () => {
-  await agent.start();
-  expect(Object.keys(await agent['parts'].reporter.report()).sort()).toEqual([
-    'addresses',
-    'agentVersion',
-    'appliedRevision',
-    'at',
-    'bootId',
-    'failures',
-    'hostname',
-    'ipvs',
-    'kernelRelease',
-    'kind',
-    'load',
-    'roles',
-    'schedulers',
-    'services',
-    'uptimeSeconds',
-    'virtualServices',
-  ]);
-});

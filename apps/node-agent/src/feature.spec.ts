@@ -14,6 +14,6 @@ it('reads the current state of every feature after the slow measurements', async
     return { hasEtcd: true };
   };
   const features: Feature[] = [{ report: () => ({ sitesOmitted }) }, { measure }];
-  const fields = await collectReport(features, { document: null, acceptsNewFields: true, orFault: (_, work) => work });
+  const fields = await collectReport(features, { document: null, orFault: (_, work) => work });
   expect(fields).toEqual({ sitesOmitted: 2, hasEtcd: true });
 });

@@ -35,8 +35,6 @@ export interface StopOptions {
 
 export interface ReportContext {
   readonly document: MachineState | null;
-  /** False for a manager of release 0.1, which refuses a report with a field that it does not know. */
-  readonly acceptsNewFields: boolean;
   /** If `work` fails, adds the error to the report's failures and returns `otherwise`. */
   readonly orFault: <T>(subject: string, work: Promise<T>, otherwise: T) => Promise<T>;
 }

@@ -128,7 +128,7 @@ export class SimulatedAgent {
   }
 
   private async report(): Promise<void> {
-    await this.write(this.usage.thin(this.observe(), this.document?.messages ?? 1, performance.now()));
+    await this.write(this.usage.thin(this.observe(), performance.now()));
   }
 
   private observe(): MachineReport {

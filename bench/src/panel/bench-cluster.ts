@@ -128,7 +128,7 @@ export class BenchCluster {
     return {
       kind: 'machine',
       at,
-      agentVersion: '0.1.0',
+      agentVersion: '0.4.0',
       bootId: 'bench',
       hostname: 'director-1',
       kernelRelease: '6.1.0',

@@ -9302,12 +9302,12 @@ export interface components {
             restartedAt: string | null;
         };
         /**
-         * @description `partial`: the cache is switched on, but only some app servers use it. `unused`: none of them does.
+         * @description `unused`: the cache is switched on, but the site's other settings rule it out.
          * @enum {string}
          */
-        PageCacheState: "off" | "on" | "partial" | "unused";
+        PageCacheState: "off" | "on" | "unused";
         PageCacheStatusView: {
-            /** @description `partial`: the cache is switched on, but only some app servers use it. `unused`: none of them does. */
+            /** @description `unused`: the cache is switched on, but the site's other settings rule it out. */
             state: components["schemas"]["PageCacheState"];
             /** @description The requests for pages since the start of yesterday (UTC), while the cache was in use. Updated every minute. */
             pageRequests: number;
@@ -9318,7 +9318,7 @@ export interface components {
              * @example 93.4
              */
             hitPercent: number | null;
-            /** @description Why the state is `partial` or `unused`. Empty otherwise. */
+            /** @description Why the state is  `unused`. Empty otherwise. */
             reason: string;
             /**
              * Format: date-time
@@ -15314,7 +15314,7 @@ export interface components {
             diskFreeBytes: number;
             /** @description Every network interface that has an address. Empty until the node has measured its traffic. */
             links: components["schemas"]["LinkTrafficView"][];
-            /** @description Network cards, bonds, and other interfaces with an address. Empty for an agent of release 0.2. */
+            /** @description Network cards, bonds, and other interfaces with an address. */
             ports: components["schemas"]["NetworkPortView"][];
         };
         NodeFailureView: {
@@ -15338,7 +15338,7 @@ export interface components {
              *     ]
              */
             missingPackages: string[];
-            /** @description The PHP versions of a node that serves sites. Empty for an agent of release 0.3 or earlier. */
+            /** @description The PHP versions of a node that serves sites. */
             php: components["schemas"]["NodePhpView"][];
             /** @description `quarantined`: the node blocked the queue, and cannot communicate with the manager until it is readmitted. */
             membership: components["schemas"]["MembershipState"];

@@ -22,7 +22,7 @@ export const alarmWays = z.object({
       host: z.string(),
       port,
       from: z.string(),
-      /** Absent means `auto`. Agents before release 0.3 ignore this field, `ca` and `login`. */
+      /** Absent means `auto`. */
       tls: z.enum(MAIL_TLS_MODES).optional(),
       /** PEM certificates that are trusted instead of the public CAs. */
       ca: z.string().optional(),

@@ -20,11 +20,9 @@ export const BACKUP_NAME = /^\d{4}-\d\d-\d\d(T\d\d:\d\d:\d\dZ)?$/;
 const backupName = z.string().regex(BACKUP_NAME);
 /** How many backups a node lists for the files or for one database. */
 export const BACKUPS_LISTED = 100;
-/** The weekly and monthly backups of the schedule are listed in addition. Managers before 0.4 have no such schedule. */
+/** The weekly and monthly backups of the schedule are listed in addition. */
 const LONG_TERM_BACKUPS_LISTED = 250;
 
-/** The message version that introduced single paths and mailboxes, `backup.browse`, `isTrial` and `hidesDestination`. */
-export const PARTIAL_RESTORES_SINCE = 4;
 /** How many paths, and how many mailboxes, one restore may name. */
 export const RESTORED_ITEMS_MAX = 100;
 export const BACKUP_ENTRIES_PER_PAGE = 200;

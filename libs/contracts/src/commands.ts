@@ -31,7 +31,7 @@ import { firewallAddress, firewallQuestion } from './firewall.js';
 /** Where the manager can be reached, preferred address first. Both TCP ports use TLS under the cluster's CA. */
 export const managerEndpoints = z.strictObject({
   addresses: z.array(ip).min(1).max(16),
-  /** For a joining host, the manager's own addresses, if `addresses` are in the overlay. Needs message version 4. */
+  /** For a joining host, the manager's own addresses, if `addresses` are in the overlay. */
   directAddresses: z.array(ip).max(16).optional(),
   redisPort: port.min(1),
   apiPort: port.min(1),
@@ -50,7 +50,7 @@ export const RELEASE_VERSION = /^\d{1,4}\.\d{1,4}\.\d{1,4}$/;
 export const commandPayloads = {
   /**
    * Use this document as the node's desired state. Repeatable. A list that is named in `edits` contains only its new
-   * entries. `edits` is outside of `state`, so that an agent before 0.3 refuses the command instead of applying a part.
+   * entries.
    */
   'machine-state.apply': z.strictObject({ state: machineState, edits: listEdits.optional() }),
   /** Start, stop or restart a service from the node's own catalogue. Never repeated after an interruption. */
@@ -72,7 +72,7 @@ export const commandPayloads = {
   'health.probe': z.strictObject({ virtualServiceId: id, realServerId: id, check: name.nullable() }),
   /** Probe servers once with checks that are not configured yet, and return the transcripts. Repeatable. */
   'health.trial': checkTrial,
-  /** Find out whether another host on the segment has these addresses. Repeatable. Needs message version 2. */
+  /** Find out whether another host on the segment has these addresses. Repeatable. */
   'addresses.ask': z.strictObject({ addresses: z.array(ip).min(1).max(256) }),
   /**
    * Switch the shared virtual IPs over to another director. Never repeated after an interruption. Needs the `failover`
@@ -105,14 +105,11 @@ export const commandPayloads = {
    * repeated after an interruption.
    */
   'arbiter.vote-alone': z.strictObject({ until: instant }),
-  /**
-   * Examine an export of an external NFS server before mounting it. Repeatable. Known to agents that serve sites since
-   * 0.2.
-   */
+  /** Examine an export of an external NFS server before mounting it. Repeatable. */
   'filer.examine': nfsExportRequest,
   /** List the sources in the node's import directory, and what would be imported from one. Repeatable. */
   'import.examine': importQuestion,
-  /** List the lines of a site's `.htaccess` files that are not applied. Repeatable. Known to agents since 0.3. */
+  /** List the lines of a site's `.htaccess` files that are not applied. Repeatable. */
   'htaccess.examine': htaccessQuestion,
   /**
    * Import pages from the node's import directory into a site whose files this node has. Never repeated after an
@@ -129,7 +126,7 @@ export const commandPayloads = {
   'database.site-dump': siteDumpTransfer,
   /**
    * Keep the contents of a database while an app server loads a dump into it, and put them back if that fails. Never
-   * repeated after an interruption. Known to agents since 0.4.
+   * repeated after an interruption.
    */
   'database.guard-import': importGuard,
   /** Read the databases, their users and the cron jobs from a cPanel backup in the import directory. Repeatable. */
@@ -183,7 +180,7 @@ export const commandPayloads = {
   'backup.run': z.strictObject({ requestedAt: instant, subjects: z.array(z.object({ id, name: line(63) })).max(128) }),
   /** List the backups of a site's files and databases. Repeatable. */
   'backup.list': siteParts,
-  /** List one directory in a backup of a site's files. Repeatable. Needs message version 4. */
+  /** List one directory in a backup of a site's files. Repeatable. */
   'backup.browse': backupBrowsing,
   /** Back up a site's files and databases now. Repeatable. */
   'backup.create': siteBackup,
@@ -335,5 +332,5 @@ export const COMMAND_JOB = 'command';
 export const firewallPlanKey = (machineId: string, requestId: string): string =>
   `${redisPrefix(machineId)}:firewall:${requestId}`;
 
-/** The part of the result of `machine-state.apply` that says what is not in force yet. Agents before 0.4 leave it out. */
+/** The part of the result of `machine-state.apply` that says what is not in force yet. */
 export const applyResult = z.object({ pending: z.array(z.string().max(500)).max(20) });

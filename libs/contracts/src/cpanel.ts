@@ -28,7 +28,7 @@ export const cpanelAccount = z.object({
   dumpBytes: z.record(sqlName, z.number().min(0)).optional(),
   users: z.array(cpanelUser).max(CPANEL_OBJECTS_MAX),
   cronJobs: z.array(cpanelCronJob).max(CPANEL_OBJECTS_MAX),
-  /** The zone files of the site's domains. Earlier agents send none. */
+  /** The zone files of the site's domains. */
   zones: z
     .array(z.object({ domain: line(253), text: z.string().max(CPANEL_ZONES_MAX_LENGTH) }))
     .max(CPANEL_OBJECTS_MAX)

@@ -33,7 +33,7 @@ export type CronRunState = (typeof CRON_RUN_STATES)[number];
 
 /**
  * What a node knows about one run. `jobId`, `dueAt` and `trigger` identify the run. Several nodes may report the same
- * run, in any order and more than once. Needs message version 3.
+ * run, in any order and more than once.
  */
 export const cronRunReport = z.object({
   kind: z.literal('cron-run'),

@@ -52,7 +52,7 @@ export const hostedDatabase = z.object({
 export const importUserOf = (database: Pick<HostedDatabase, 'id'>): string =>
   `${OWN_SQL_PREFIX}_${database.id.toLowerCase()}`;
 
-/** What a user may have unless its entry says otherwise, and with an agent before release 0.4. */
+/** What a user may have unless its entry says otherwise. */
 export const DEFAULT_USER_CONNECTIONS = 100;
 export const DATABASES_PER_USER = 100;
 
@@ -118,7 +118,7 @@ export const observedDatabaseServer = z.object({
   version: line(100).nullable(),
   /** Whether a standby has every confirmed write. */
   isProtected: z.boolean(),
-  /** Present while this node replicates, and while it applies the rest after a failover. Since 0.4. */
+  /** Present while this node replicates, and while it applies the rest after a failover. */
   standby: observedStandby.optional(),
   /** The free space on the file system of the data. Null for an external server. */
   freeBytes: z.number().min(0).nullable(),
@@ -146,11 +146,9 @@ export const siteDumpTransfer = databaseDump.extend({
   file: dumpFileName.nullable(),
   /** After this time the node refuses to begin, so that a node that was down replaces no newer data. */
   until: instant,
-  /** Set if the database's node has been sent `database.guard-import` with this id. Known to agents since 0.4. */
+  /** Set if the database's node has been sent `database.guard-import` with this id. */
   guard: z.strictObject({ id, importUser: line(80) }).optional(),
 });
-/** The version of the messages since which a customer's import is guarded. */
-export const GUARDED_IMPORTS_SINCE = 4;
 export const importGuard = databaseImport.extend({ guardId: id, user: sqlName, password: z.string().max(2000) });
 
 export type HostedDatabase = z.infer<typeof hostedDatabase>;

@@ -9,9 +9,8 @@ export const DNS_SECONDARIES_MAX = 20;
 export const FAILED_ZONES_REPORTED = 100;
 
 /** Agents read these types from release 0.4 on. */
-const NEWER_RECORD_TYPES = ['HTTPS', 'SVCB', 'LOC', 'HINFO'] as const;
 /** The types of the records that the owner of a zone can add. */
-export const DNS_RECORD_TYPES = ['A', 'AAAA', 'CNAME', 'MX', 'TXT', 'SRV', 'CAA', 'NS', 'PTR', 'DS', 'SSHFP', 'TLSA', 'NAPTR', ...NEWER_RECORD_TYPES] as const; // prettier-ignore
+export const DNS_RECORD_TYPES = ['A', 'AAAA', 'CNAME', 'MX', 'TXT', 'SRV', 'CAA', 'NS', 'PTR', 'DS', 'SSHFP', 'TLSA', 'NAPTR', 'HTTPS', 'SVCB', 'LOC', 'HINFO'] as const; // prettier-ignore
 export type DnsRecordType = (typeof DNS_RECORD_TYPES)[number];
 
 /** A node answers this TXT question only while it is ready to serve the zones. No resolver ever asks for the name. */
@@ -66,10 +65,6 @@ export const observedNameServer = z.object({
   /** The zones of that list whose current contents the server does not serve. */
   failedZones: z.array(z.object({ id, message: line(300) })).max(FAILED_ZONES_REPORTED),
 });
-
-/** Whether an agent that reads this version of the messages accepts the record. It would reject the whole document. */
-export const acceptsRecord = (messages: number, { name, type }: ServedRecord): boolean =>
-  messages >= 4 || !(name.includes('+') || NEWER_RECORD_TYPES.some((newer) => newer === type));
 
 export type ServedRecord = z.infer<typeof servedRecord>;
 export type ServedZone = z.infer<typeof servedZone>;

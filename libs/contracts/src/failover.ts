@@ -27,7 +27,7 @@ export const failoverGroup = z.object({
     .max(4096),
   /** This director takes the addresses back whenever it can (failback). */
   isPreferred: z.boolean(),
-  /** The IPv4 addresses move together with a MAC address. Needs message version 3. */
+  /** The IPv4 addresses move together with a MAC address. */
   usesVirtualMac: z.boolean().optional(),
   /** Until this time the director does not take over, even if the current holder fails. */
   disabledUntil: instant.optional(),
@@ -43,12 +43,12 @@ export const failoverGroup = z.object({
 export const failoverSection = z.object({
   advertMilliseconds,
   transport: z.enum(ADVERT_TRANSPORTS),
-  /** The holder checks that its router delivers packets for the virtual IPs. Agents before 0.3 ignore it. */
+  /** The holder checks that its router delivers packets for the virtual IPs. */
   checksRouter: z.boolean().optional(),
   doubtfulAddresses,
   /** True in maintenance: the director hands over its addresses and accepts none. */
   isHeld: z.boolean(),
-  /** An address in the network that carries the connection sync by default. Needs message version 3. */
+  /** An address in the network that carries the connection sync by default. */
   syncNetworkIp: ip.optional(),
   groups: z.array(failoverGroup).min(1).max(255),
 });
@@ -81,11 +81,6 @@ export const observedFailover = z.object({
   adverts: z
     .array(z.object({ name, address: ip, isHeard: z.boolean(), since: instant }))
     .max(1024)
-    .optional(),
-  /** Virtual IPs on this director whose packets the router does not deliver. Absent if there are none. */
-  undelivered: z
-    .array(z.object({ address: ip, router: ip }))
-    .max(510)
     .optional(),
   /** The newest first. */
   switches: z.array(virtualIpSwitch).max(REPORTED_SWITCHES_MAX).optional(),

@@ -296,9 +296,6 @@ export const serviceHealth = z.strictObject({
  */
 export const NON_IDENTITY_CHECK_KINDS: readonly string[] = ['program', 'file', 'icmp'];
 
-/** The message version that introduced the health checks of identities. */
-export const IDENTITY_CHECKS_VERSION = 3;
-
 /** How the holder of an identity checks its own services, at the identity's first alias address. */
 export const identityHealth = z.strictObject({
   checks: z

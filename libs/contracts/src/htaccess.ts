@@ -8,7 +8,7 @@ const htaccessNote = z.object({
   line: z.int().min(1),
   text: z.string().max(300),
   effect: z.enum(HTACCESS_EFFECTS),
-  /** What visitors get and what to do, where the effect alone does not say it. Agents before release 0.4 send none. */
+  /** What visitors get and what to do, where the effect alone does not say it. */
   explanation: z.string().max(500).optional(),
 });
 

@@ -29,7 +29,7 @@ export const directorRealServer = z.object({
   adminState,
   /** How connections end while `adminState` is `drain`. */
   drainMode: z.enum(DRAIN_MODES),
-  /** Overrides the path of all checks for this server. Needs message version 2. */
+  /** Overrides the path of all checks for this server. */
   checkPath: z.enum(CHECK_PATHS).optional(),
   /** Where the node's agent reports its load. Null for a server that is not a node of the cluster. */
   agent: z.object({ machineId: id, address: ip, port: port.min(1) }).nullable(),
@@ -51,7 +51,7 @@ export const directorVirtualService = z.object({
   /**
    * Real and sorry servers whose node has not yet confirmed that it is prepared for the service. Until the node
    * confirms, such a server has weight 0, is left out of the table, or is reached in the same way as before. `weight`
-   * is the weight that the server gets afterwards. Needs message version 2.
+   * is the weight that the server gets afterwards.
    */
   awaited: z
     .array(z.object({ id, node: name, weight: realServerConfig.shape.weight }))
@@ -106,7 +106,7 @@ export const realServerPreparation = z.discriminatedUnion('method', [
  */
 export const machineState = z.object({
   version: z.literal(1),
-  /** The message version that the manager reads; 1 if absent. Sent only to agents that know this field. */
+  /** The message version that the manager reads. A document that release 0.1 stored has none. */
   messages: z.int().min(2).optional(),
   /**
    * The agent release that the document was built for. An agent stores its document without the fields that it does not
@@ -130,20 +130,15 @@ export const machineState = z.object({
     })
     .nullable(),
   realServer: z.array(realServerPreparation).max(8192),
-  /**
-   * The canonical addresses at which this director and the others are real servers by direct routing or a tunnel. Present
-   * only if all directors read message version 4, and therefore identify the packets that they forward to each other.
-   */
+  /** The canonical addresses at which this director and the others are real servers by direct routing or a tunnel. */
   servingDirectors: z.object({ own: z.array(ip).max(4096), others: z.array(ip).max(4096) }).optional(),
-  /** Set for an app server while a director reads less than message version 4. Needs that version itself. */
-  hasDirectorBefore4: z.boolean().optional(),
-  /** An address in the private network, if the node also has a public one. Needs message version 3. */
+  /** An address in the private network, if the node also has a public one. */
   privateIp: ip.optional(),
   /** Which services from the node's own catalogue must run. */
   services: z.array(z.object({ name: name, enabled: z.boolean() })).max(256),
   /** Contains only the sections that the agent has reported as known. */
   sections: documentSections.optional(),
-  /** Names the shared lists in `sections`, so that later commands can refer to them. Agents before 0.3 ignore it. */
+  /** Names the shared lists in `sections`, so that later commands can refer to them. */
   listHashes: listHashes.optional(),
   /** The sections that the agent does not know. This is kept in the manager's copy and never sent to an agent. */
   leftOut: z.array(line(40)).max(64).optional(),

@@ -69,7 +69,7 @@ const pem = z.string().max(65_536);
 /** The manager stores it encrypted. By the time that a node gets it, it is a word without colons. */
 const secretWord = z.string().max(1000);
 
-/** How mail clients see the mail directories of a mailbox. Release 0.3 has only the first. */
+/** How mail clients see the mail directories of a mailbox. */
 export const MAILBOX_LAYOUTS = ['dots', 'slashes', 'cpanel'] as const;
 export type MailboxLayout = (typeof MAILBOX_LAYOUTS)[number];
 
@@ -105,13 +105,13 @@ const servedMailDomain = z.object({
   /** True if the MX records lead elsewhere, so that mail from the cluster must follow them. Known to agents since 0.5. */
   hasMoved: z.boolean().optional(),
   dkimKeyPem: pem,
-  /** Missing for the domain's first key. Known to agents since 0.4. */
+  /** Missing for the domain's first key. */
   dkimSelector: dkimSelector.optional(),
-  /** While the key is being replaced, mail is also signed with this one. Known to agents since 0.4. */
+  /** While the key is being replaced, mail is also signed with this one. */
   nextDkimKey: servedDkimKey.optional(),
-  /** For the name `mail.DOMAIN`. Known to agents since 0.4. */
+  /** For the name `mail.DOMAIN`. */
   certificate: z.object({ certificatePem: pem, keyPem: pem }).optional(),
-  /** The catch-all does not get the mail for these addresses. Known to agents since 0.4. */
+  /** The catch-all does not get the mail for these addresses. */
   blockedAddresses: z.array(mailboxAddress).max(MAIL_FORWARDERS_PER_SITE).optional(),
   mailboxes: z.array(servedMailbox).max(MAILBOXES_PER_SITE),
   forwarders: z.array(servedForwarder).max(MAIL_FORWARDERS_PER_SITE),
@@ -124,11 +124,11 @@ export const mailSection = z.object({
   address: z.ipv4(),
   /** An own address of this node that the service had before. The servers also listen there, for outdated DNS records. */
   formerAddress: z.ipv4().optional(),
-  /** The address from which other servers see the service connect. Known to agents since 0.4. */
+  /** The address from which other servers see the service connect. */
   publicAddress: z.ipv4().optional(),
-  /** Gets the mail for postmaster and abuse. Known to agents since 0.4. */
+  /** Gets the mail for postmaster and abuse. */
   contact: mailDestination.optional(),
-  /** The keys of the host name: one, or two while it is being replaced. Known to agents since 0.4. */
+  /** The keys of the host name: one, or two while it is being replaced. */
   dkimKeys: z.array(servedDkimKey).max(2).optional(),
   /** Whether the spam filter uses the lists and maps of rspamd.com. Known to agents since 0.5. */
   usesRspamdServices: z.boolean().optional(),
@@ -136,7 +136,7 @@ export const mailSection = z.object({
   store: z.object({ name: directoryName, isOutside: z.boolean() }),
   /** The id of `MAIL_QUEUE_OWNER`, which no site has. */
   queueUid: siteUid,
-  /** True while the queue has not been recovered, so that the service must not start. Known to agents since 0.4. */
+  /** True while the queue has not been recovered, so that the service must not start. */
   isOnHold: z.boolean().optional(),
   certificate: z.object({ certificatePem: pem, keyPem: pem }),
   /** The certificate that the app servers have pinned. Known to agents since 0.5. */
@@ -164,9 +164,9 @@ export const observedMailServer = z.object({
   detail: line(500),
   /** Null unless the node is serving and has counted them. */
   queuedCount: z.int().min(0).nullable(),
-  /** Set if the node has the section `singleMail`. Since 0.4. */
+  /** Set if the node has the section `singleMail`. */
   isSingle: z.boolean().optional(),
-  /** The mailboxes that have used most of their quota. Since 0.4. */
+  /** The mailboxes that have used most of their quota. */
   fullMailboxes: z
     .array(z.object({ address: mailboxAddress, usedBytes: z.int().min(0) }))
     .max(MAIL_ANSWER_MAX)

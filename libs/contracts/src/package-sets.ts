@@ -1,9 +1,8 @@
 /** What one server needs to host sites with databases. */
 export const HOSTING_PACKAGE_SETS = ['sites', 'uploads', 'store', 'database'] as const;
 
-/** The servers of the node roles with these names, and the message version from which an agent knows these sets. */
+/** The servers of the node roles with these names. */
 export const ROLE_PACKAGE_SETS = ['dns', 'mail'] as const;
-export const ROLE_PACKAGE_SETS_VERSION = 4;
 
 /** Work for which an agent can install Debian packages in advance. Only the agent knows the names of the packages. */
 export const PACKAGE_SETS = [

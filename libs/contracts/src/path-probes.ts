@@ -1,9 +1,6 @@
 import { z } from 'zod';
 import { ip } from './values.js';
 
-/** The first message version whose agents send and receive test packets. */
-export const PATH_PROBES_SINCE = 4;
-
 /**
  * The test packets between two hosts.
  *

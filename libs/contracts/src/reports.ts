@@ -95,7 +95,7 @@ export const observedPool = z.object({
   healthyServers: z.int(),
   totalServers: z.int(),
   healthyWeight: z.number(),
-  /** True in panic if only the servers that still serve cached pages are used. Since 0.4. */
+  /** True in panic if only the servers that still serve cached pages are used. */
   servesCachedPages: z.boolean().optional(),
 });
 
@@ -114,16 +114,15 @@ export const observedRealServer = z.object({
       lastLatencyMs: z.number().nullable(),
     })
     .nullable(),
-  // The next two fields are not part of `health`, in which managers up to 0.3 refuse unknown fields.
-  /** While the server is down: the reason of `health` without the counts of failures. Since 0.4. */
+  /** While the server is down: the reason of `health` without the counts of failures. */
   lastingReason: line(300).optional(),
-  /** What the server answered to its only check, such as `200`. Since 0.4. */
+  /** What the server answered to its only check, such as `200`. */
   answer: line(40).optional(),
   /** A `sorry` server stands in for the pool. */
   role: z.enum(['pool', 'sorry']),
   checks: z.array(observedCheck).max(8),
   causes: z.array(cause).max(16),
-  /** Whether the kernel has the weight that the director decided on. It is sent with `causes`, since 0.4. */
+  /** Whether the kernel has the weight that the director decided on. It is sent with `causes`. */
   isAsDecided: z.boolean().optional(),
   drain: observedDrain.nullable(),
   activeConnections: z.number(),
@@ -185,7 +184,7 @@ export const machineResources = z.object({
   /** The size of the file system that holds the agent's state directory. */
   diskBytes: z.number().min(0),
   diskFreeBytes: z.number().min(0),
-  /** The traffic of each network interface that has an address. Older agents omit it. */
+  /** The traffic of each network interface that has an address. */
   links: z.array(linkTraffic).max(20).optional(),
   ports: z.array(networkPort).max(NETWORK_PORTS_MAX).optional(),
 });
@@ -207,20 +206,15 @@ export const machineReport = z.object({
   roles: z.array(machineRole).max(10),
   /** Revision of the last document that was applied without a failing step; 0 before the first. */
   appliedRevision: z.int().min(0),
-  /**
-   * The revision applied for each part, except for the items that failures list in `concerns`. Agents of releases 0.1
-   * and 0.2.0 omit it and report only `appliedRevision`.
-   */
+  /** The revision applied for each part, except for the items that failures list in `concerns`. */
   applied: z.record(z.string().max(40), z.int().min(0)).optional(),
-  /**
-   * Set when the node's admin has requested to leave the cluster. Each request has a new id. Needs message version 2.
-   */
+  /** Set when the node's admin has requested to leave the cluster. Each request has a new id. */
   leaveRequest: id.optional(),
   /** The steps that failed in the last reconciliation, with the tool's error message. */
   failures: z.array(reportedFailure).max(100),
   addresses: z.array(machineAddressObserved).max(4096),
   virtualServices: z.array(observedVirtualService).max(4096),
-  /** Absent if the agent cannot renew its certificate. Needs message version 2. */
+  /** Absent if the agent cannot renew its certificate. */
   certificate: z
     .object({
       expiresAt: instant,
@@ -228,15 +222,15 @@ export const machineReport = z.object({
       csrPem: z.string().max(8192).nullable(),
     })
     .optional(),
-  /** Why this host does not act as the node: its disk came from another host. Needs message version 2. */
+  /** Why this host does not act as the node: its disk came from another host. */
   held: line(1000).optional(),
   /** Null if the agent does not report its load or could not measure it. */
   load: nodeLoad.nullable().default(null),
-  /** Total and free resources. Older agents omit it. Needs message version 2. */
+  /** Total and free resources. */
   resources: machineResources.optional(),
-  /** The tunnel modules that are loaded or loadable. Older agents omit it. */
+  /** The tunnel modules that are loaded or loadable. */
   tunnelModules: z.array(line(20)).max(10).optional(),
-  /** Whether IPVS is loaded or loadable. Nodes that are not directors report it too. Older agents omit it. */
+  /** Whether IPVS is loaded or loadable. Nodes that are not directors report it too. */
   hasIpvs: z.boolean().optional(),
   /** Whether etcd, which voters need, is installed. Absent if unknown. */
   hasEtcd: z.boolean().optional(),
@@ -250,7 +244,7 @@ export const machineReport = z.object({
   backupDestination: z.object({ place: z.string().max(1100), markerId: line(64).nullable() }).optional(),
   /** The Debian packages that the node's stores, sites and databases need, and that it lacks. Absent if none. */
   missingPackages: z.array(line(60)).max(200).optional(),
-  /** The addresses and bonds that were configured through the cluster. Agents before 0.3 omit it. */
+  /** The addresses and bonds that were configured through the cluster. */
   networkSettings: observedNetworkSettings.optional(),
   /** Sent only while the node is in the overlay network. */
   overlay: observedOverlay.optional(),
@@ -260,9 +254,9 @@ export const machineReport = z.object({
   firewallPlanRequest: id.optional(),
   /** Whether drbd-utils is installed. */
   hasDrbd: z.boolean().optional(),
-  /** Each `NodeAbility` that the agent has on this host. Agents of releases 0.1 and 0.2 omit it. */
+  /** Each `NodeAbility` that the agent has on this host. */
   abilities: z.array(line(40)).max(16).optional(),
-  /** The sections of the machine document that the agent knows. Needs message version 2. */
+  /** The sections of the machine document that the agent knows. */
   sections: z.array(line(40)).max(64).optional(),
   /** The stores that this node hosts. This field and the storage and site fields below need message version 2. */
   stores: z.array(observedStore).max(64).optional(),
@@ -299,7 +293,7 @@ export const machineReport = z.object({
   webTools: observedWebTools.optional(),
   /** The virtual IPs that the node shares with other directors. Sent only if its document has that section. */
   failover: observedFailover.optional(),
-  /** Covers virtual IPs and the addresses of roles. Since 0.4. */
+  /** Covers virtual IPs and the addresses of roles. */
   routerCheck: observedRouterCheck.optional(),
   /** Sent only while the document has the section `addressProviders`. */
   routing: z.array(observedRouting).max(1024).optional(),
@@ -307,7 +301,7 @@ export const machineReport = z.object({
   arbiter: observedArbiter.optional(),
   managerPair: observedManagerPair.optional(),
   writerRoles: z.array(observedWriterRole).max(256).optional(),
-  /** Absent on a node without catalogue directories and copies. Needs message version 2. */
+  /** Absent on a node without catalogue directories and copies. */
   standbyData: observedStandbyData.optional(),
   /** The heartbeats from the other gateway of the node's SMS pair, if the two monitor each other. */
   smsPartner: observedArbiter.shape.heartbeats.optional(),

@@ -3,7 +3,7 @@ import { ip } from './values.js';
 
 export const ROUTER_CHECKS_MAX = 1024;
 
-/** Addresses that the network may not let move. Their holder checks each one, even without `checksRouter`. Since 0.4. */
+/** Addresses that the network may not let move. Their holder checks each one, even without `checksRouter`. */
 export const doubtfulAddresses = z.array(ip).optional();
 
 /** The result of the last check of an address on a node. It is kept after the address has moved to another node. */

@@ -72,7 +72,7 @@ export const importResult = z.object({
   /** The directory in the site that now holds its previous pages. */
   former: line(300),
   leftOut,
-  /** What was done to keep files private, and what the owner has to check. Agents before release 0.4 send none. */
+  /** What was done to keep files private, and what the owner has to check. */
   warnings: z.array(line(500)).max(50).optional(),
 });
 

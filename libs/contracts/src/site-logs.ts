@@ -36,7 +36,7 @@ export const dailyTraffic = z.object({
   requests: z.int().min(0),
   receivedBytes: z.int().min(0),
   sentBytes: z.int().min(0),
-  /** The requests that were passed to PHP or answered with a cached page, while the page cache was on. Since 0.4. */
+  /** The requests that were passed to PHP or answered with a cached page, while the page cache was on. */
   pageRequests: z.int().min(0).optional(),
   /** How many of `pageRequests` the cache answered. */
   cacheHits: z.int().min(0).optional(),

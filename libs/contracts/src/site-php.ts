@@ -86,11 +86,11 @@ export const MAX_NAMED_MAIL_SITES = 5;
 /** What an app server reports about PHP and the limits of sites. */
 export const observedPhp = z.object({
   versions: z.array(phpVersion).max(50),
-  /** The extensions that each version loads, without those that are built in. Absent before release 0.4. */
+  /** The extensions that each version loads, without those that are built in. */
   extensions: z.record(phpVersion, z.array(line(40)).max(MAX_PHP_EXTENSIONS)).optional(),
   /** Why the limits on memory, CPU and processes are not enforced. Null if they are, or if no site needs them. */
   unenforcedBecause: line(300).nullable(),
-  /** Why sites run without a sandbox. Null if they have one. Absent before release 0.4, which had none. */
+  /** Why sites run without a sandbox. Null if they have one. */
   unsandboxedBecause: line(300).nullable().optional(),
   /** When sites last reached their limits, within the last day. */
   hits: z.array(limitHit).max(MAX_LIMIT_HITS),

@@ -43,7 +43,7 @@ export const servedProtectedDirectory = z.object({
   passwordHash: z.string().max(1000),
 });
 
-/** How a site answers requests. An absent field has the behavior of release 0.3. */
+/** How a site answers requests. */
 export const requestSettings = z
   .object({
     canonicalHost: z.string().regex(/^[\w.-]{3,253}$/),

@@ -44,28 +44,28 @@ export const servedSite = z.object({
   isMoving: z.boolean().optional(),
   /** Set while a paused site must not serve static files either, because they are being restored. Known since 0.5. */
   isClosed: z.boolean().optional(),
-  /** True if the site is held as for a move, but because its lost data is not restored yet. Known since 0.4. */
+  /** True if the site is held as for a move, but because its lost data is not restored yet. */
   awaitsRecovery: z.boolean().optional(),
   /** Only agents that know the section `uploads` read this field. */
   uploadAccounts: z.array(servedUploadAccount).max(UPLOAD_ACCOUNTS_PER_SITE).optional(),
-  /** Whether the keys of the upload accounts also open a shell. Agents before release 0.4 ignore this field. */
+  /** Whether the keys of the upload accounts also open a shell. */
   allowsShell: z.boolean().optional(),
   /** Whether the site's connections to port 25 go where it directs them. Known to agents since 0.5. */
   allowsDirectSmtp: z.boolean().optional(),
   /** Runs PHP files. */
   php: z.boolean(),
-  /** The directory below `html` that is served. Agents before release 0.3 ignore this and the next two fields. */
+  /** The directory below `html` that is served. */
   documentRoot: z.string().regex(DOCUMENT_ROOT_PATTERN).optional(),
   phpSettings: phpSettings.optional(),
   /** The limits that differ from the defaults. */
   limits: siteLimits.partial().optional(),
-  /** Whether nginx passes requests to an Apache of the site's own. Agents before release 0.3 ignore this field. */
+  /** Whether nginx passes requests to an Apache of the site's own. */
   usesApache: z.boolean().optional(),
-  /** Whether PHP runs the code after `<?` by default. Agents before release 0.4 ignore this field. */
+  /** Whether PHP runs the code after `<?` by default. */
   hasShortTags: z.boolean().optional(),
   /** Whether nginx keeps frequently requested files open. */
   keepsFilesOpen: z.boolean().optional(),
-  /** Whether nginx stores the pages that the application allows it to store. Agents before release 0.4 ignore this. */
+  /** Whether nginx stores the pages that the application allows it to store. */
   usesPageCache: z.boolean().optional(),
   /** When the manager last purged the page cache. Pages that were stored earlier are no longer served. */
   pagesPurgedAt: instant.optional(),
@@ -80,14 +80,13 @@ export const servedSite = z.object({
   cachesLinks: z.boolean().optional(),
   /** The store that the site was on under release 0.3. Its applications may have saved paths with this name. */
   formerStore: directoryName.optional(),
-  /** The paths that lead to `html` in the sandbox of an imported site. Agents before release 0.4 ignore this field. */
+  /** The paths that lead to `html` in the sandbox of an imported site. */
   formerHomes: z.array(formerHome).max(4).optional(),
-  /** Agents before release 0.4 ignore this and the next two fields. */
   requestSettings: requestSettings.optional(),
   redirects: z.array(servedRedirect).max(REDIRECTS_PER_SITE).optional(),
   /** An undo can take a site over the manager's limit, and leaving out a login would publish its directory. */
   protectedDirectories: z.array(servedProtectedDirectory).optional(),
-  /** The database service that `localhost` means for this site. Agents before release 0.3 ignore this field. */
+  /** The database service that `localhost` means for this site. */
   databaseServiceId: id.optional(),
   tls: z
     .object({
@@ -98,9 +97,8 @@ export const servedSite = z.object({
       uncoveredDomains: z.array(domainName).max(200).optional(),
     })
     .nullable(),
-  /** Nodes answer ACME challenges for the account key with this thumbprint. Agents before release 0.3 ignore it. */
+  /** Nodes answer ACME challenges for the account key with this thumbprint. */
   acmeThumbprint: acmeThumbprint.optional(),
-  /** Agents before release 0.3 ignore this field. */
   cronJobs: z.array(servedCronJob).max(CRON_JOBS_PER_SITE).optional(),
   /** The domains whose mail the cluster receives. Mail clients ask the site for their settings. */
   mailDomains: z.array(domainName).max(200).optional(),
@@ -113,9 +111,9 @@ export const SITE_PEERS_MAX = 8;
 export const sitesSection = z.object({
   served: z.array(servedSite).max(10_000),
   mailRelay: servedMailRelay.optional(),
-  /** Some of the other app servers, if the cluster has several stores. Agents before release 0.3 ignore this field. */
+  /** Some of the other app servers, if the cluster has several stores. */
   peerAddresses: z.array(ip).max(SITE_PEERS_MAX).optional(),
-  /** Some of the other app servers, if a site has the page cache. Agents before release 0.4 ignore this field. */
+  /** Some of the other app servers, if a site has the page cache. */
   purgePeers: z.array(purgePeer).max(PURGE_PEERS_MAX).optional(),
 });
 

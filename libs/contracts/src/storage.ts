@@ -16,7 +16,6 @@ export const backupStatus = z.object({
   at: instant.nullable(),
   /** What needs an admin although the backup was made, such as a failed prune. */
   warning: line(500).optional(),
-  /** Absent before release 0.4. */
   verification: repositoryVerification.optional(),
 });
 export type BackupStatus = z.infer<typeof backupStatus>;
@@ -45,12 +44,12 @@ export const storeDirectory = z.object({
   arrival: z.object({ copyId: id, machineId: id }).optional(),
   /**
    * True if the site is served from another store, so that this directory is left over from a move or is being filled
-   * by a move. Needs message version 3.
+   * by a move.
    */
   isCopy: z.boolean().optional(),
-  /** True if the site has moved away from this directory, and must be locked out of it. Needs message version 4. */
+  /** True if the site has moved away from this directory, and must be locked out of it. */
   isOldCopy: z.boolean().optional(),
-  /** True while the directory lacks its lost files, so that backups must leave it out. Known to agents since 0.4. */
+  /** True while the directory lacks its lost files, so that backups must leave it out. */
   awaitsRecovery: z.boolean().optional(),
   /** As in the section `sites`. The store's node then closes `mail` to upload accounts. Known to agents since 0.5. */
   hasMailboxes: z.boolean().optional(),
@@ -150,7 +149,7 @@ export const observedReplica = z.object({
   growthFault: line(300).optional(),
   /** Set while the holder's own disk has failed and DRBD uses the other node's disk. */
   bypassedDiskFault: line(500).optional(),
-  /** Whether the last check of the store found nothing else. It is sent with `bypassedDiskFault`, since 0.4. */
+  /** Whether the last check of the store found nothing else. It is sent with `bypassedDiskFault`. */
   isDiskOnlyFault: z.boolean().optional(),
   /** Whether this node makes backups while it is the holder. */
   makesBackups: z.boolean().optional(),
@@ -202,15 +201,14 @@ export const observedStore = z.object({
   since: instant,
   totalBytes: bytes.nullable(),
   freeBytes: bytes.nullable(),
-  /** Agents before release 0.3 omit it. */
   usedInodesPercent: z.int().min(0).max(100).optional(),
-  /** The state stays `ready`, so that the node keeps serving what can be read. Agents before release 0.3 omit it. */
+  /** The state stays `ready`, so that the node keeps serving what can be read. */
   isReadOnly: z.boolean().optional(),
   /** Why test writes to a store without a replica fail or hang. The state stays `ready` in this case too. */
   writeFault: line(300).optional(),
   /** The usage of each directory, as the quota counts it. */
   folders: z.array(z.object({ name: directoryName, usedBytes: bytes, usedFiles: bytes })).max(10_000),
-  /** True if `folders` is empty only to keep this report small. The last usage still applies. Needs message version 3. */
+  /** True if `folders` is empty only to keep this report small. The last usage still applies. */
   isUsageOmitted: z.boolean().optional(),
   /**
    * Directories that could not be created, moved or put under their quota, although the store itself works. Absent if

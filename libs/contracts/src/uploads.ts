@@ -38,7 +38,7 @@ export const uploadsSection = z.object({
   hostKeys: z.array(z.object({ keyPem: pem })).max(10_000),
   /** Null while no account may use FTPS. */
   ftps: z.object({ certificatePem: pem, keyPem: pem }).nullable(),
-  /** Set while a site that allows a shell has an account. Agents before release 0.4 ignore this field. */
+  /** Set while a site that allows a shell has an account. */
   hasShell: z.boolean().optional(),
 });
 

@@ -29,7 +29,6 @@ beforeAll(async () => {
   const { admin } = cluster;
   nodes = await MailNode.joinThree(manager, stores);
   nodes[0].mailServer = { state: 'serving', detail: '', queuedCount: 1 };
-  nodes[0].agentVersion = '0.4.0';
   await cluster.setUp();
   await admin.patch(`/nodes/${nodes[0].machine.id}`, { spec: { roles: ['app-server', 'mail'] } });
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });

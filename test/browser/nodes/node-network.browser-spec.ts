@@ -50,15 +50,12 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-it('sends nothing to an older agent, and refuses bad input', async () => {
-  await page.goto(`/panel/nodes/${node.machine.id}/network`);
-  await page.getByRole('heading', { name: 'too old to change the network' }).waitFor();
+it('refuses bad input', async () => {
   for (const [change, words] of [
     [undefined, '/change'],
     [{ addAddresses: [] }, 'must add or remove'],
     [{ removeBond: 'two words' }, 'not a network device name'],
     [{ removeAddresses: ['10.77.0.1'] }, 'an address of the cluster'],
-    [{ setBond: BOND }, 'too old'],
   ] as const) {
     expect((await admin.post(`/nodes/${node.machine.id}/network/changes`, { change })).text).toContain(words);
   }
@@ -67,6 +64,7 @@ it('sends nothing to an older agent, and refuses bad input', async () => {
 
 it('creates and confirms a bond, and undoes a change of address', async () => {
   node.more.networkSettings = { confirmed: NO_NETWORK_SETTINGS, pending: null };
+  await page.goto(`/panel/nodes/${node.machine.id}/network`);
   await click('Add bond');
   await page.getByLabel('Ports').fill('eth0, eth1');
   await click('Apply');

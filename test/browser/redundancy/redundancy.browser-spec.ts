@@ -339,15 +339,10 @@ describe('redundancy in the panel', () => {
     await expectFit(page, 'replica');
   });
 
-  it('ties a role to the store once the agents are new enough, and unties it', async () => {
+  it('ties a role to the store, and unties it', async () => {
     await open('Failover');
     await press('Tie mail');
-    await press('Tie');
-    await dialog().getByText('The agent on node-1 is too old for tied roles').waitFor();
     await expectFit(page, 'redundancy-tie-dialog');
-    for (const node of [regular, standby]) node.more = { ...node.more, agentVersion: '0.3.0' };
-    await expect.poll(readReports).toMatchObject([{ agentVersion: '0.3.0' }, { agentVersion: '0.3.0' }]);
-    await manager.query(`UPDATE machine SET facts = facts || '{"agentVersion":"0.3.0"}' WHERE name <> 'node-3'`);
     await submit('Tie');
     await card().getByText('The role stays with store-main on node-1').waitFor();
     await expectFit(page, 'redundancy-tied');

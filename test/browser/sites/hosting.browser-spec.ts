@@ -42,7 +42,7 @@ import { triedAs } from '../../e2e/harness/played-director.js';
 const SINCE = '2026-11-21T10:00:00.000Z';
 const GIB = 1024 ** 3;
 const SECTIONS = ['stores', 'mounts', 'sites', 'copies', 'databaseServers', 'databaseSockets', 'backupSchedule'];
-const FACTS = JSON.stringify({ agentVersion: '0.2.0', sections: SECTIONS });
+const FACTS = JSON.stringify({ agentVersion: '0.4.0', sections: SECTIONS });
 
 let cluster: TestCluster;
 let stores: Stores;
@@ -56,11 +56,8 @@ const hung = new Set<string>();
 let webFault = '';
 /** How far the copies of moving sites have progressed. */
 let copying: ObservedCopy['state'] = 'copying';
-/** Whether node-1 has an agent that runs cron jobs. */
-let isUpgraded = false;
-let areAllUpgraded = false;
-/** If set, the release that all nodes report. */
-let reportedVersion: string | undefined;
+/** Whether node-1 reports its PHP and a limit that a site has reached. */
+let reportsPhp = false;
 /** What node-2 lacks. */
 let missingPackages: string[] = [];
 const reporters: (() => Promise<void>)[] = [];
@@ -121,7 +118,6 @@ function reportOf(name: string, state: MachineState | null): Partial<MachineRepo
     ? ({ state: 'hung', detail: '10.77.0.30 has not answered for 12 s' } as const)
     : ({ state: 'mounted', detail: 'it works' } as const);
   return {
-    agentVersion: reportedVersion ?? (areAllUpgraded || (isUpgraded && name === 'node-1') ? '0.3.0' : '0.2.0'),
     appliedRevision: state?.revision ?? 0,
     sections: SECTIONS,
     missingPackages: name === 'node-2' ? missingPackages : [],
@@ -158,7 +154,7 @@ function reportOf(name: string, state: MachineState | null): Partial<MachineRepo
       copiedBytes: GIB / 2,
       roundMs: 100,
     })),
-    ...(isUpgraded && name === 'node-1' ? { php: phpOf(sites?.served ?? []) } : {}),
+    ...(reportsPhp && name === 'node-1' ? { php: phpOf(sites?.served ?? []) } : {}),
     sites: (sites?.served ?? []).map(({ id, state: wanted }) => ({
       id,
       since: SINCE,
@@ -578,7 +574,7 @@ describe('a site', () => {
     await dialog.getByRole('button', { name: 'Save' }).click();
     await dialog.getByText('cannot show it again').waitFor();
     await dialog.getByRole('button').last().click();
-    await card.getByText('is too old for SFTP').waitFor();
+    await card.getByText('has not started its SFTP server yet').waitFor();
     await expectFit(page, 'site-upload-accounts');
     await button('Connect as shop.ada').click();
     expect(await dialog.getByRole('textbox').inputValue()).toMatch(/^sftp -P 2222 shop\.ada@[\d.]+$/);
@@ -605,7 +601,7 @@ describe('a site', () => {
       .getByLabel('Public keys')
       .fill('ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIHePfsLQ0nLhZcmyhs+ixoT1bCvYynQOpufkkRw6KCc7');
     await dialog.getByRole('button', { name: 'Save' }).click();
-    await card.getByText('is too old for SSH').waitFor();
+    await card.getByText('has not started its SSH server yet').waitFor();
     expect(await card.getByRole('textbox').inputValue()).toMatch(/^ssh -p 2223 shop\.bob@[\d.]+$/);
     expect(await card.getByText(/^SHA256:/).count()).toBe(2);
     await expectFit(page, 'site-shell');
@@ -618,8 +614,6 @@ describe('a site', () => {
   });
 
   it('gets a cron job, and shows the output of a requested run as text', async () => {
-    const setVersion = (version: string) =>
-      manager.query(`UPDATE machine SET facts = facts || '{"agentVersion": "${version}"}' WHERE name = 'node-1'`);
     const dialog = page.getByRole('dialog');
     // A fresh page has no notification from an earlier test, which would cover the end of the page.
     await page.goto('/panel/sites');
@@ -634,11 +628,6 @@ describe('a site', () => {
     await dialog.getByLabel('Schedule').fill('*/5 * * * *');
     await expectFit(page, 'cron-job-form');
     await dialog.getByRole('button', { name: 'Save' }).click();
-    await page.getByText('No app server has an agent of release 0.3').waitFor();
-    isUpgraded = true;
-    await setVersion('0.3.0');
-    await tell();
-    await page.getByText('No app server has an agent of release 0.3').waitFor({ state: 'hidden' });
     await button('Runs of wp-cron').click();
     await button('Run now').click();
     await dialog.getByText('<b>PHP Fatal error</b>').waitFor();
@@ -650,19 +639,16 @@ describe('a site', () => {
     await button('Delete wp-cron').click();
     await dialog.getByRole('button', { name: 'Delete' }).click();
     await page.getByText('No cron jobs yet.').waitFor();
-    isUpgraded = false;
-    await setVersion('0.2.0');
   });
 
   it('gets PHP settings and limits, and shows a limit that it has reached', async () => {
     const dialog = page.getByRole('dialog');
-    isUpgraded = true;
+    reportsPhp = true;
     await tell();
     await open('Sites');
     await page.getByRole('link', { name: 'shop.example' }).click();
     await openSiteTab(page, 'PHP');
     await page.getByText('A process was killed at the memory limit').waitFor();
-    await page.getByText('node-2: its agent is older than release 0.3').waitFor();
     await button('Change PHP settings…').click();
     await dialog.getByLabel('PHP version').selectOption('8.2');
     await dialog.getByLabel('Memory per request').fill('256');
@@ -677,22 +663,16 @@ describe('a site', () => {
     await expectFit(page, 'site-php');
     const phpSettings = { version: '8.2', memoryLimitMegabytes: 256 };
     expect((await firstSite()).spec).toMatchObject({ phpSettings, limits: { cpuPercent: 150, processes: 256 } });
-    isUpgraded = false;
+    reportsPhp = false;
     await tell();
   });
 
   it('lists the lines of its .htaccess files that are not applied, as text', async () => {
     const card = page.getByRole('region', { name: '.htaccess files' });
     await button('Check .htaccess files').click();
-    await card.getByText('applies no .htaccess file at all').waitFor();
-    areAllUpgraded = true;
-    await tell();
-    await page.getByText('its agent is older than release 0.3').first().waitFor({ state: 'hidden' });
-    await button('Check .htaccess files').click();
     await card.getByText('<If "<b>a</b>">').waitFor();
     await card.getByText('Rename the scripts to .php.').waitFor();
     await expectFit(page, 'site-htaccess');
-    areAllUpgraded = false;
     await tell();
   });
 
@@ -760,7 +740,7 @@ describe('a site', () => {
     await page.reload();
     await openSiteTab(page, 'Logs');
     await page.getByText(text).waitFor();
-    await page.getByText('The lines of node-2 are missing: Its agent is older than release 0.3.').waitFor();
+    await page.getByText('The lines of node-2 are missing:').waitFor();
     const searched = page.waitForRequest(/logs\?log=php&search=warning/);
     await button('PHP errors').click();
     await page.getByLabel('Search the logs').fill('warning');
@@ -835,8 +815,6 @@ describe('a site', () => {
   });
 
   it('browses a backup, restores a file and a mailbox, and shows the result after a reload', async () => {
-    reportedVersion = '0.4.0';
-    await tell();
     await button('Browse 2026-12-20').click();
     const dialog = page.getByRole('dialog');
     for (const name of ['shop', 'mail/', 'shop.example/']) await button(name).click();
@@ -853,7 +831,6 @@ describe('a site', () => {
     await page.reload();
     await page.getByRole('region', { name: 'Backups' }).getByText(RESTORED).nth(1).scrollIntoViewIfNeeded();
     await expectFit(page, 'site-backup-runs');
-    reportedVersion = undefined;
     await tell();
   });
 
@@ -874,9 +851,6 @@ describe('a site', () => {
 
   it('is all that its customer sees, who can restore a file and turn Apache on', async () => {
     const { id } = await firstSite();
-    areAllUpgraded = true;
-    await tell();
-    await manager.query(`UPDATE machine SET facts = jsonb_set(facts, '{agentVersion}', '"0.3.0"')`);
     const user = await admin.post('/users', {
       name: 'owner',
       password: 'good for one login',
@@ -896,8 +870,6 @@ describe('a site', () => {
     const links = own.getByRole('navigation', { name: 'Main navigation' }).getByRole('link');
     expect(await links.allInnerTexts()).toEqual(['Sites', 'API tokens', 'Sessions']);
     await expectFit(own, 'customer-site');
-    reportedVersion = '0.4.0';
-    await tell();
     await openSiteTab(own, 'Backups');
     await own
       .getByRole('button', { name: /^Browse / })
@@ -912,7 +884,6 @@ describe('a site', () => {
     expect(
       await manager.query(`SELECT payload -> 'paths' AS paths FROM command WHERE type = 'backup.restore'`),
     ).toContainEqual({ paths: ['html/index.php', 'html/css/style.css'] });
-    reportedVersion = undefined;
     for (const tab of await listSiteTabs(own).allInnerTexts()) {
       await openSiteTab(own, tab);
       await expectOwnerWords(own);

@@ -28,7 +28,7 @@ const listNames = async (client: ApiClient, query = '') =>
 beforeAll(async () => {
   cluster = await TestCluster.startWithNodes([NODE]);
   const { admin, manager } = cluster;
-  await manager.query(`UPDATE machine SET facts = '{"agentVersion": "0.3.0", "sections": ["mounts", "sites"]}'`);
+  await manager.query(`UPDATE machine SET facts = '{"agentVersion": "0.4.0", "sections": ["mounts", "sites"]}'`);
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
   Object.assign(own, await addSite('shop', 'shop.example'));
   Object.assign(foreign, await addSite('neighbour', 'taken.example'));

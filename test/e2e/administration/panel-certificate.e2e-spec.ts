@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { brotliDecompressSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createTransport, parseEndpoint } from '#libs/api-client';
+import { OLDEST_PEER_RELEASE } from '#libs/contracts';
 import { certificateFacts, createCa, issueServerCertificate, managerServerName } from '#libs/pki';
 import { CertificateWatch } from '../../../apps/manager/src/fleet/certificates/certificate-watch.js';
 import { AgentProcess } from '../harness/agent-process.js';
@@ -60,10 +61,10 @@ async function papersOf(ageDays: number, days: number): Promise<{ certificate: s
   return { certificate: certificatePem, key: keyPem };
 }
 
-/** The program of release 0.1, which finds the packages that it does not contain. */
-async function agentOf01(): Promise<string> {
-  const file = join(cluster.stores.dir, 'agent-0.1.mjs');
-  await writeFile(file, brotliDecompressSync(await readFile(join(RELEASES, '0.1', 'agent.mjs.br'))));
+/** The program of the last release, which finds the packages that it does not contain. */
+async function unpackReleasedAgent(): Promise<string> {
+  const file = join(cluster.stores.dir, 'released-agent.mjs');
+  await writeFile(file, brotliDecompressSync(await readFile(join(RELEASES, OLDEST_PEER_RELEASE, 'agent.mjs.br'))));
   await symlink(
     fileURLToPath(new URL('../../../node_modules', import.meta.url)),
     join(cluster.stores.dir, 'node_modules'),
@@ -162,7 +163,7 @@ describe('TLS 1.3 only', () => {
       () => false,
     );
 
-  it('rejects older clients at once, but accepts every agent, including release 0.1', async () => {
+  it('rejects older clients at once, but accepts every agent, including that of the last release', async () => {
     expect(await withOld()).toBe(true);
     expect((await cluster.admin.patch('/manager', { spec: {} })).status).toBe(200);
     expect((await cluster.admin.patch('/manager', { spec: { minTlsVersion: '1.3' } })).status).toBe(200);
@@ -172,7 +173,7 @@ describe('TLS 1.3 only', () => {
       ((await cluster.admin.get('/nodes')).body as { items: { status: { at: string } }[] }).items[0]?.status.at ?? '';
     const before = await seen();
     await eventually('the agent to report again', 15_000, async () => (await seen()) > before);
-    const old = await AgentProcess.start(cluster.stores.dir, 'agent-old', await agentOf01());
+    const old = await AgentProcess.start(cluster.stores.dir, 'agent-old', await unpackReleasedAgent());
     try {
       const test = { joinKey: await old.setup(), roles: ['app-server'] };
       const { result } = await cluster.ended(await cluster.admin.post('/node-tests', test));

@@ -281,16 +281,13 @@ describe('the backups of a site', () => {
     ]);
   });
 
-  it('are restored by older agents only as far as they can do that', async () => {
+  it('are restored by agents of release 0.4 only as far as they can do that', async () => {
     const setVersion = async (version: string, status: number) => {
       for (const node of [storage, database]) node.agentVersion = version;
       const request = { backup: '2026-12-20', ...(version !== '0.5.0' && { paths: ['html'] }) };
       await expect.poll(async () => (await admin.post(`${path}/restore?dryRun=true`, request)).status).toBe(status);
     };
     onTestFinished(() => setVersion('0.5.0', 200));
-    await setVersion('0.3.0', 409);
-    for (const line of ['files shop 2026-12-20', 'restore shop 2026-12-20 --only-path html/a'])
-      expect(await cli(`backups ${line}`, 5)).toContain('older than release 0.4');
     await setVersion('0.4.0', 200);
     expect(await cli('backups restore shop 2026-12-20', 5)).toMatch(/storage-1.* is older than release 0.5/);
     expect(await cli('backups files shop 2026-12-20 /html/')).toMatch(/page-0.php +file +2K[^]*page-1.php/);

@@ -75,8 +75,6 @@ let installation: 'failed' | 'succeeded' = 'failed';
 let one: PlayedNode;
 let two: PlayedNode;
 
-let reportedVersion = '0.3.0';
-
 const cli = (line: string, expected = 0): Promise<string> => runCli(manager, stores, line, expected);
 const serverOn = ({ document }: PlayedNode): DatabaseServer | undefined => document?.sections?.databaseServers?.[0];
 const listDatabases = async (site: string): Promise<Database[]> =>
@@ -104,7 +102,7 @@ async function readAlarms(): Promise<string> {
 
 async function playNode(number: number): Promise<PlayedNode> {
   const machine = await HandMachine.join(manager, stores, `node-${number}`);
-  const facts = { agentVersion: '0.3.0', sections: [...KNOWN_SECTIONS] };
+  const facts = { agentVersion: '0.4.0', sections: [...KNOWN_SECTIONS] };
   const addresses = [{ address: `10.77.0.1${number}`, prefixLength: 24 }];
   await manager.query(
     `UPDATE machine SET facts = '${JSON.stringify(facts)}', addresses = '${JSON.stringify(addresses)}' WHERE id = '${machine.id}'`,
@@ -119,10 +117,7 @@ async function playNode(number: number): Promise<PlayedNode> {
       const databaseServers = [{ ...server, ...change }];
       const mounted = { state: 'mounted', detail: '', since: new Date().toISOString() } as const;
       const mounts = (node.document?.sections?.mounts ?? []).map(({ id }) => ({ id, ...mounted }));
-      return machine.report(
-        redis,
-        machine.machineReport({ ...facts, agentVersion: reportedVersion, hasEtcd: true, databaseServers, mounts }),
-      );
+      return machine.report(redis, machine.machineReport({ ...facts, hasEtcd: true, databaseServers, mounts }));
     },
   };
   const results: Partial<Record<CommandType, object>> = {
@@ -345,19 +340,19 @@ describe('a database', () => {
     expect(await restartsPhp(manager, 'shop', () => cli(`databases ${line} --wait`))).toBe(isRestarted);
   });
 
-  it("has the database's node guard a customer's import, unless an agent is too old for that", async () => {
+  it("has the database's node guard a customer's import", async () => {
     const readGuards = () =>
-      manager.query(`SELECT payload ->> 'guardId' AS id FROM command WHERE type = 'database.guard-import'`);
-    expect([await readGuards(), siteDumpOrders.filter((order) => 'guard' in (order as object))]).toEqual([[], []]);
-    reportedVersion = '0.4.0';
+      manager.query(
+        `SELECT payload ->> 'guardId' AS id FROM command WHERE type = 'database.guard-import' ORDER BY command.id DESC`,
+      );
+    const earlier = await readGuards();
     const reporting = setInterval(() => void one.report(), 1000);
-    onTestFinished(() => {
-      clearInterval(reporting);
-      reportedVersion = '0.3.0';
-    });
+    onTestFinished(() => clearInterval(reporting));
     const path = `/databases/${(await listDatabases('shop'))[0]?.id}/site-dumps/import`;
     const order = { user: 'anna', password: PASSWORD, file: 'old.sql' };
-    await whileReporting({}, () => admin.post(path, order, { prefer: 'wait=30' }).then(readGuards)).toHaveLength(1);
+    await whileReporting({}, () => admin.post(path, order, { prefer: 'wait=30' }).then(readGuards)).toHaveLength(
+      earlier.length + 1,
+    );
     const [guard] = await readGuards();
     const importUser = importUserOf(serverOn(one)!.databases.find(({ name }) => name === 'shop_wp')!);
     expect(siteDumpOrders.at(-1)).toMatchObject({ guard: { ...guard, importUser } });

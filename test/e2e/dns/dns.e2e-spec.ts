@@ -143,7 +143,7 @@ describe('the DNS service', () => {
     expect([answer.status, answer.text]).toEqual([400, expect.stringMatching(message)]);
   });
 
-  it('balances both protocols over the nodes with the role, which their agents are not told', async () => {
+  it('balances both protocols over the nodes with the role', async () => {
     const flags = [
       '--addresses',
       '192.0.2.53',
@@ -157,7 +157,7 @@ describe('the DNS service', () => {
       ['tcp', 'udp'].flatMap((one) => [1, 2].map((n) => `dns-${one}-192-0-2-53 dns-${n}`)),
     );
     await expectAnswer('health.directorate.invalid TXT', '"serving"');
-    expect([first.document?.roles, web.document?.sections?.dns]).toEqual([[], undefined]);
+    expect([first.document?.roles, web.document?.sections?.dns]).toEqual([['dns'], undefined]);
     expect(await succeed('redundancy', 'what-if', 'dns-1')).toMatch(/dns-udp-192-0-2-53 +degraded/);
   });
 });
@@ -257,10 +257,8 @@ describe('a zone', () => {
     );
   });
 
-  it('serves the newer types only on nodes whose agents read them, and says so', async () => {
+  it('serves the rarer types of records', async () => {
     const { records } = (await readZone()).spec;
-    second.agentVersion = '0.4.0';
-    await manager.query(`UPDATE machine SET facts = facts || '{"agentVersion": "0.4.0"}' WHERE name = 'dns-2'`);
     const added = [
       [
         'new',
@@ -277,12 +275,6 @@ describe('a zone', () => {
       await expect
         .poll(async () => (await second.server.dig(`${name}.shop.test`, type)).replaceAll('"', ''), SOON)
         .toBe(value.replaceAll('"', ''));
-    await expect
-      .poll(async () => (await readZone()).status.reason, SOON)
-      .toBe('The agent on dns-1 is too old for the record new HTTPS: update it.');
-    expect(JSON.stringify(first.document?.sections?.dns)).not.toMatch(/HTTPS|"_sip\+/);
-    // A secondary copies only a higher serial, so the complete zone must have one.
-    expect(await readSerial(first)).toBeLessThan(await readSerial(second));
     await accepted(admin.patch(`/dns-zones/${zoneId}`, { spec: { records } }));
   });
 

@@ -9,7 +9,7 @@ const REPORT_EVERY_MS = 2000;
 /** A node with the role `dns`, which gives its documents to the agent's DNS part and a real Knot. */
 export class DnsNode {
   document: MachineState | null = null;
-  agentVersion = '0.3.0';
+  agentVersion = '0.4.0';
   private working = Promise.resolve();
   private reporter: NodeJS.Timeout | undefined;
 

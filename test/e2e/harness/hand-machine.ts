@@ -145,7 +145,7 @@ export class HandMachine {
     return {
       kind: 'machine',
       at: new Date().toISOString(),
-      agentVersion: '0.1.0',
+      agentVersion: '0.4.0',
       bootId: 'boot',
       hostname: this.name,
       kernelRelease: '6.1.0',

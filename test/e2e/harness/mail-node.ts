@@ -66,7 +66,7 @@ export class MailNode {
   stuckAt: { appliedRevision: number } | null = null;
   php: ObservedPhp | undefined;
   webTools: ObservedWebTools | undefined;
-  agentVersion = '0.3.0';
+  agentVersion = '0.4.0';
   private reporter: NodeJS.Timeout | undefined;
 
   private constructor(readonly machine: HandMachine) {}
@@ -80,7 +80,7 @@ export class MailNode {
   private static async join(manager: TestManager, stores: Stores, number: number): Promise<MailNode> {
     const machine = await HandMachine.join(manager, stores, `node-${number}`);
     const node = new MailNode(machine);
-    const facts = { agentVersion: '0.3.0', sections: [...KNOWN_SECTIONS], hasEtcd: true };
+    const facts = { agentVersion: '0.4.0', sections: [...KNOWN_SECTIONS], hasEtcd: true };
     const addresses = [{ address: `10.77.0.1${number}`, prefixLength: 24 }];
     await manager.query(
       `UPDATE machine SET facts = '${JSON.stringify({ ...facts, links: [] })}', addresses = '${JSON.stringify(addresses)}' WHERE id = '${machine.id}'`,

@@ -19,7 +19,7 @@ import type { Stores } from './stores.js';
 
 const SINCE = '2026-11-21T10:00:00.000Z';
 const REPORT_MS = 400;
-const RELEASE = '0.2.0';
+const RELEASE = '0.4.0';
 
 /** Creates web services, each with two servers outside of the cluster. `addresses` maps each name to its virtual IP. */
 export async function makeServices(admin: ApiClient, addresses: Readonly<Record<string, string>>): Promise<void> {

@@ -5,7 +5,7 @@ import { HandMachine } from './hand-machine.js';
 import type { TestManager } from './manager.js';
 import type { Stores } from './stores.js';
 
-const AGENT = { agentVersion: '0.2.0', sections: [...KNOWN_SECTIONS] };
+const AGENT = { agentVersion: '0.4.0', sections: [...KNOWN_SECTIONS] };
 const REPORT_MS = 300;
 const now = (): string => new Date().toISOString();
 

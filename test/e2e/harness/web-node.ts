@@ -31,7 +31,7 @@ async function replaceFile(path: string, text: string): Promise<void> {
 /** An app server on a loopback address, which gives the sites of its documents to a real nginx. It runs no PHP. */
 export class WebNode {
   served: readonly ServedSite[] = [];
-  /** Like an agent before release 0.3. */
+  /** Like a node that has not applied the thumbprint of the CA's account yet. */
   ignoresThumbprints = false;
   document: MachineState | null = null;
   private applying = Promise.resolve();
@@ -69,7 +69,7 @@ export class WebNode {
     const machine = await HandMachine.join(manager, stores, name);
     const node = new WebNode(address, machine, { state: root, run: root, cache: root, www: root, http, https });
     const facts = {
-      agentVersion: '0.3.0',
+      agentVersion: '0.4.0',
       sections: ['mounts', 'sites', 'challenges', 'sms', ...(more.sections ?? [])],
     };
     const addresses = [address, ...(more.addresses ?? [])].map((one) => ({ address: one, prefixLength: 8 }));

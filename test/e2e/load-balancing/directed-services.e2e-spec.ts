@@ -119,8 +119,7 @@ describe('with a director', () => {
       list.map(({ spec }) => (spec as { checkPath?: string | null }).checkPath);
     expect(paths(realServers)).toEqual(['virtual-service', null, null, null]);
     const { document } = await newestDocument();
-    expect(JSON.stringify(document).match(/"checkPath":"virtual-service"/g)).toBeNull();
-    await database.rows(`UPDATE machine SET facts = '{"agentVersion": "0.2.0"}' WHERE id = $1`, [DIRECTOR]);
+    expect(JSON.stringify(document).match(/"checkPath":"virtual-service"/g)).toHaveLength(1);
     const replaced = await admin.put(
       `/virtual-services/${id}/real-servers`,
       { realServers: [{ spec: { address: '10.99.0.1', weight: 2 } }, { spec: { address: '10.99.0.3' } }] },

@@ -396,7 +396,7 @@ describe('a check trial', () => {
     expect(JSON.stringify([audited, everywhere])).not.toContain('hush-trial');
   });
 
-  it('says why no server was probed: an old agent or an invalid response', async () => {
+  it('says why no server was probed: a refusal or an invalid response', async () => {
     first.trial = () => ({
       outcome: 'refused',
       error: { code: 'invalid-input', message: 'The command cannot be read' },
@@ -405,7 +405,7 @@ describe('a check trial', () => {
       operation: { state: 'failed', error: { hint: expect.stringContaining('Update the agent') as string } },
       object: {
         passing: 0,
-        servers: [{ state: 'not-asked', reason: expect.stringContaining('too old') as string }, {}],
+        servers: [{ state: 'not-asked', reason: expect.stringContaining('cannot be read') as string }, {}],
       },
     });
     first.trial = () => ({ result: { servers: [{ address: '<b>' }] } });

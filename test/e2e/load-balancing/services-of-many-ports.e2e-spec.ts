@@ -43,7 +43,7 @@ beforeAll(async () => {
   ({ admin, database } = cluster);
   const addresses = [{ address: '10.77.0.11', prefixLength: 24 }];
   await insertMachine(database, { id: DIRECTOR, name: 'director-1', roles: ['director'], addresses });
-  await release('0.2.0');
+  await release('0.4.0');
   await cluster.setUp();
   for (const address of ['192.0.2.80', '192.0.2.81', '192.0.2.82', '2001:db8::80'])
     await admin.post('/addresses', { spec: { address } });
@@ -159,17 +159,6 @@ describe('a service with several ports', () => {
     const many = await refusal({ addresses, ports }, { createAddress: true });
     expect(many.errors).toMatchObject([{ pointer: '/spec/ports' }]);
     await create('single', { addresses: addresses.slice(0, 4), ports }, { createAddress: true });
-  });
-
-  it('is refused while a director’s agent is too old, and that agent gets no unknown fields', async () => {
-    await release('0.1.0');
-    const refused = await refusal({ address: '192.0.2.81', ports: ['tcp/60', 'tcp/61'] });
-    expect(refused).toMatchObject({ status: 422, code: 'unsupported-by-kernel' });
-    expect(refused.detail).toContain('director-1');
-    await create('plain', { protocol: 'tcp', address: '192.0.2.81', port: 62 });
-    expect(await directed('plain')).toBeDefined();
-    expect(await directed('shop')).toBeUndefined();
-    await release('0.2.0');
   });
 
   it('comes back with its mark when a former configuration is restored', async () => {

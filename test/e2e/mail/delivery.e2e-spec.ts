@@ -39,12 +39,6 @@ const readSection = () => nodes[0].document?.sections?.mail;
 const readRecords = async (path: string) =>
   ((await cluster.admin.get(path)).body as { status: { records: MailRecord[] } }).status.records;
 
-async function setAgents(version: string): Promise<void> {
-  for (const node of nodes) node.agentVersion = version;
-  const readVersions = () => cluster.manager.query(`SELECT DISTINCT facts ->> 'agentVersion' AS version FROM machine`);
-  await expect.poll(readVersions, PATIENT).toEqual([{ version }]);
-}
-
 async function create(path: string, body: object): Promise<string> {
   const answer = await cluster.admin.post(path, body);
   if (answer.status >= 300) throw new Error(answer.text);
@@ -145,8 +139,6 @@ describe('a DKIM key', () => {
     await writeFile(file, await cli('export'));
     expect(await cli(`apply -f ${file}`)).toContain('nothing was changed');
 
-    expect(await cli(`${rotate} --finish`, 5)).toContain('release 0.3');
-    await setAgents('0.4.0');
     expect(await cli(`${rotate} --finish`, 5)).toContain(`no TXT record ${selector}._domainkey.shop.example`);
     await publish();
     const finished = await cluster.admin.post(`${paths.shop}/dkim-rollover`, { step: 'finish' });

@@ -136,7 +136,7 @@ describe('the mail service', () => {
       });
     const { fingerprint256 } = new X509Certificate(mailOn(one)?.sitesCertificate?.certificatePem ?? '');
     await expect.poll(readPin, PATIENT).toBe(fingerprint256);
-    await runRelease('0.3.0', false);
+    await runRelease('0.4.0', false);
     await expect.poll(readPin, PATIENT).toBeUndefined();
   });
 

@@ -65,20 +65,11 @@ afterAll(async () => {
   await cluster.stop();
 });
 
-describe('a mail node with an agent of release 0.3', () => {
-  it('gets no address that it cannot read, and no command that it does not know', async () => {
+describe('a mail node', () => {
+  it('gets addresses with an apostrophe, layouts and blocked addresses', async () => {
     await addMailbox("o'brien");
     await addMailbox('moved', { layout: 'cpanel' });
     await expect.poll(() => served('moved'), PATIENT).toBeDefined();
-    expect(served("o'brien")).toBeUndefined();
-    await expect
-      .poll(() => cli('mail mailboxes list shop'), PATIENT)
-      .toMatch(/ moved@.* degraded .*layout dots[^]* o'brien@.* down .*Update the agent on node-1/m);
-    expect(await cli('mail blocks', 5)).toContain('The agent on node-1 is too old');
-  });
-
-  it('gets them after its update', async () => {
-    node.agentVersion = '0.4.0';
     await expect.poll(() => served("o'brien"), PATIENT).toBeDefined();
     expect(served('moved')?.layout).toBe('cpanel');
     expect(node.document?.sections?.mail?.domains[0]?.blockedAddresses).toEqual(['left@shop.example']);

@@ -155,23 +155,23 @@ describe('a certificate that a node reports', () => {
 });
 
 describe('an alarm', () => {
-  it('warns months ahead that an agent cannot renew its certificate, and clears after the renewal', async () => {
+  it('warns months ahead that an agent has not renewed its certificate, and clears after the renewal', async () => {
     expect(await raised()).toEqual([]);
-    const machine = await HandMachine.join(cluster.manager, cluster.stores, 'old-agent');
+    const machine = await HandMachine.join(cluster.manager, cluster.stores, 'behind');
     const end = daysFromNow(90);
     const set = (date: Date): Promise<unknown> =>
       cluster.manager.query(
         `UPDATE machine SET certificate_expires_at = '${date.toISOString()}' WHERE id = '${machine.id}'`,
       );
     await set(end);
-    await machine.report(await machine.connect(), machine.machineReport({ agentVersion: '0.1.0' }));
+    await machine.report(await machine.connect(), machine.machineReport());
     await watch().work();
     expect(await raised()).toMatchObject([
       {
         severity: 'warning',
-        subject: { name: 'old-agent' },
-        message: `The agent of old-agent cannot renew its certificate, which expires on ${end.toISOString().slice(0, 10)}.`,
-        hint: expect.stringContaining('Update the agent on old-agent') as string,
+        subject: { name: 'behind' },
+        message: `The certificate of behind expires on ${end.toISOString().slice(0, 10)}.`,
+        hint: expect.stringContaining('"directorate-agent status" on behind') as string,
       },
     ]);
     await set(daysFromNow(5));

@@ -64,11 +64,11 @@ it('accepts new services while it processes a node’s report, and while the nod
   const redis = await director.connect();
   await database.rows('UPDATE machine SET facts = $2, addresses = $3 WHERE id = $1', [
     director.id,
-    { agentVersion: '0.2.0', links: [] },
+    { agentVersion: '0.4.0', links: [] },
     JSON.stringify([{ address: '10.77.0.11', prefixLength: 24 }]),
   ]);
   await cluster.admin.post('/addresses', { spec: { address: '10.77.0.80' } });
-  const report = director.machineReport({ agentVersion: '0.2.0', sections: ['failover'] });
+  const report = director.machineReport({ agentVersion: '0.4.0', sections: ['failover'] });
   const answers = await lineUp(serve(80), serve(81), () => director.report(redis, report));
   expect(answers.slice(0, 2)).toEqual([202, 202]);
   const told = () => database.rows(`SELECT facts->'sections' AS sections FROM machine WHERE id = $1`, [director.id]);

@@ -1,12 +1,6 @@
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import {
-  type AddressesResult,
-  type CommandPayload,
-  type MachineReport,
-  type MachineState,
-  MESSAGES_VERSION,
-} from '#libs/contracts';
+import type { AddressesResult, CommandPayload, MachineReport, MachineState } from '#libs/contracts';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
 import { eventually } from '../harness/eventually.js';
@@ -105,7 +99,7 @@ it('gets its documents again when its agent’s release changes', async () => {
   const facts = {
     nodeId: node.id,
     hostname: 'node-1',
-    agentVersion: '0.1.0',
+    agentVersion: '0.4.0',
     protocolVersion: 1,
     kernelRelease: '6.1',
     osName: 'Debian',
@@ -115,14 +109,14 @@ it('gets its documents again when its agent’s release changes', async () => {
     links: [],
   };
   await manager.query(`UPDATE machine SET facts = '${JSON.stringify(facts)}' WHERE id = '${node.id}'`);
-  const documents = (): Promise<{ messages: string | null }[]> =>
+  const documents = (): Promise<{ agentVersion: string | null }[]> =>
     manager.query(
-      `SELECT document->>'messages' AS messages FROM machine_state WHERE machine_id = '${node.id}' ORDER BY revision DESC`,
+      `SELECT document->>'agentVersion' AS "agentVersion" FROM machine_state WHERE machine_id = '${node.id}' ORDER BY revision DESC`,
     );
-  expect((await documents())[0]?.messages).toBeNull();
+  expect((await documents())[0]?.agentVersion).toBeNull();
   const addresses = addressesOf('eth0 10.77.0.22/24');
-  await node.report(nodeRedis, node.machineReport({ addresses, agentVersion: '0.2.0' }));
-  await eventually('a new document', 10_000, async () => (await documents())[0]?.messages === String(MESSAGES_VERSION));
+  await node.report(nodeRedis, node.machineReport({ addresses, agentVersion: '0.5.0' }));
+  await eventually('a new document', 10_000, async () => (await documents())[0]?.agentVersion === '0.5.0');
 });
 
 describe('a new virtual IP', () => {
@@ -132,9 +126,9 @@ describe('a new virtual IP', () => {
   let reporting: NodeJS.Timeout | undefined;
   afterAll(() => clearInterval(reporting));
   /** Reports repeatedly, because the manager does not ask a director whose report is stale. */
-  const directorReports = async (agentVersion: string): Promise<void> => {
+  const directorReports = async (): Promise<void> => {
     const addresses = addressesOf('eth0 10.77.0.11/24').map((one) => ({ ...one, mac: '02:00:00:00:00:11' }));
-    const report = () => director.report(directorRedis, director.machineReport({ addresses, agentVersion }));
+    const report = () => director.report(directorRedis, director.machineReport({ addresses }));
     clearInterval(reporting);
     reporting = setInterval(() => void report(), 2000);
     await report();
@@ -145,7 +139,7 @@ describe('a new virtual IP', () => {
     );
 
   it('is probed before a director holds it, also in a dry run, and is refused with its owner’s MAC', async () => {
-    await directorReports('0.2.0');
+    await directorReports();
     holders.set('10.77.0.100', stranger);
     await eventually('the director to be asked', 10_000, async () => {
       const problem = problemOf(await add('10.77.0.100', '?dryRun=true'));
@@ -176,11 +170,11 @@ describe('a new virtual IP', () => {
   });
 
   it('is probed later by the director when no node could probe it, and a dry run says so', async () => {
-    await directorReports('0.1.0');
-    await eventually('the old agent to be known', 10_000, async () =>
+    clearInterval(reporting);
+    await eventually('the director to count as silent', 60_000, async () =>
       reasons((await add('10.77.0.103', '?dryRun=true')).body)
         .join()
-        .includes('too old'),
+        .includes('has been silent'),
     );
     expect((await add('10.77.0.103')).status).toBe(202);
     expect(await manager.query('SELECT address FROM unasked_address JOIN address ON id = address_id')).toContainEqual({
@@ -215,7 +209,7 @@ it('raises an alarm with the remedy for as long as a node reports that a program
 it('detects a copy of a node’s disk, ignores the copy’s reports, and raises an alarm naming both', async () => {
   const report = (mac: string, address: string, hostname: string): Promise<void> => {
     const addresses = addressesOf(`eth0 ${address}/24`).map((one) => ({ ...one, mac }));
-    return node.report(nodeRedis, node.machineReport({ addresses, hostname, agentVersion: '0.2.0' }));
+    return node.report(nodeRedis, node.machineReport({ addresses, hostname, agentVersion: '0.5.0' }));
   };
   const alarm = async (): Promise<{ message: string } | undefined> => {
     const { items } = (await admin.get('/alarms')).body as { items: { code: string; message: string }[] };

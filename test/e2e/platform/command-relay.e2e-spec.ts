@@ -213,10 +213,10 @@ describe('Redis killed and started empty', () => {
   });
 
   it('reads the reports of the new Redis process although their ids start over', async () => {
-    await machine.report(redis, machine.machineReport({ agentVersion: '0.0.1' }));
+    await machine.report(redis, machine.machineReport({ agentVersion: '0.4.1' }));
     const version = async (): Promise<string> =>
       ((await admin.get(`/nodes/${machine.id}`)).body as { status: { agentVersion: string } }).status.agentVersion;
-    await eventually('the first report', 4000, async () => (await version()) === '0.0.1');
+    await eventually('the first report', 4000, async () => (await version()) === '0.4.1');
     await stores.redis.kill({});
     await stores.redis.whenReady(5000);
     await eventually('the machine to be let in', 5000, async () =>
@@ -225,14 +225,14 @@ describe('Redis killed and started empty', () => {
           reportStream(machine.id),
           '1-1',
           'report',
-          JSON.stringify(machine.machineReport({ agentVersion: '0.0.2' })),
+          JSON.stringify(machine.machineReport({ agentVersion: '0.4.2' })),
         )
         .then(
           () => true,
           () => false,
         ),
     );
-    await eventually('the second report', 4000, async () => (await version()) === '0.0.2');
+    await eventually('the second report', 4000, async () => (await version()) === '0.4.2');
   });
 
   it('recovers when nodes have filled Redis while no manager ran, and removes what it has read', async () => {
@@ -242,7 +242,7 @@ describe('Redis killed and started empty', () => {
     await control.config('SET', 'maxmemory', String(Number(info?.[1]) + 8 * 1024 * 1024));
     // An agent of an older release keeps a thousand reports, however large they are.
     const failures = Array.from({ length: 100 }, () => ({ subject: 's', message: 'x'.repeat(1000) }));
-    const large = { ...machine.machineReport({ failures }), agentVersion: '0.0.3' };
+    const large = { ...machine.machineReport({ failures }), agentVersion: '0.4.3' };
     const written = Array.from({ length: 200 }, () => machine.report(redis, large));
     await expect(Promise.all(written)).rejects.toThrow('OOM');
     await cluster.startNextManager();

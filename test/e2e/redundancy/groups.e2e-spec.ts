@@ -18,7 +18,7 @@ import type { Stores } from '../harness/stores.js';
 import { runCli } from './command-line.js';
 
 const PATH = '/redundancy-groups';
-const [FAR, OLD, NOBODY] = [6, 7, 9];
+const [FAR, JOINING, NOBODY] = [6, 7, 9];
 let cluster: TestCluster;
 let stores: Stores;
 let manager: TestManager;
@@ -39,7 +39,7 @@ async function addNode(number: number): Promise<void> {
     { address: `fd77::1${number}`, prefixLength: 64 },
   ];
   await insertMachine(database, { id: node(number), name: `node-${number}`, roles: [], addresses });
-  const facts = { agentVersion: '0.2.0', links: [], sections: number === OLD ? ['stores'] : KNOWN_SECTIONS };
+  const facts = { agentVersion: '0.4.0', links: [], sections: KNOWN_SECTIONS };
   await database.rows('UPDATE machine SET facts = $2 WHERE id = $1', [node(number), JSON.stringify(facts)]);
 }
 
@@ -76,7 +76,7 @@ describe('a redundancy group', () => {
   });
 
   it('shows its preflight in a dry run, and gives each identity a writer role', async () => {
-    for (const number of [3, 4, 5, FAR, OLD]) await addNode(number);
+    for (const number of [3, 4, 5, FAR, JOINING]) await addNode(number);
     const add =
       'redundancy-groups add office --identity mail --node node-1 --addresses 10.77.0.50,FD77:0::50 --standbys node-3';
     expect(await cli(`${add} --dry-run`)).toContain('node-3 does not report');
@@ -132,7 +132,6 @@ describe('a redundancy group', () => {
     ['belongs to the group office', second({ nodeId: node(3) })],
     ['not a member', second({ nodeId: node(NOBODY) })],
     ['a second time', second({ nodeId: node(5) })],
-    ['too old', second({ nodeId: node(OLD) })],
     ['no network of node-6', second({}, { standbyIds: [node(FAR)] })],
     ['must name a node', second({}, { standbyIds: [], spreadsOverSurvivors: true })],
     ['at least one identity', second({}, { identities: [] })],
@@ -141,9 +140,9 @@ describe('a redundancy group', () => {
     expect(errors?.map(({ message }) => message)).toEqual([expect.stringContaining(text)]);
   });
 
-  it('does not call an agent too old before it has reported its capabilities', async () => {
-    await database.rows(`UPDATE machine SET facts = facts - 'sections' WHERE id = $1`, [node(OLD)]);
-    const { errors } = problemOf(await admin.post(PATH, second({ nodeId: node(OLD) })));
+  it('is refused while a node has not reported its capabilities', async () => {
+    await database.rows(`UPDATE machine SET facts = facts - 'sections' WHERE id = $1`, [node(JOINING)]);
+    const { errors } = problemOf(await admin.post(PATH, second({ nodeId: node(JOINING) })));
     expect(errors?.[0]?.message).toContain('has not finished joining');
   });
 
@@ -151,17 +150,14 @@ describe('a redundancy group', () => {
     expect(problemOf(await admin.post('/addresses', { spec: { address: '10.77.0.50' } })).code).toBe('address-in-use');
   });
 
-  it('has health checks, whose secrets stay hidden and which only new agents get', async () => {
+  it('has health checks, whose secrets stay hidden ', async () => {
     const healthIn = async (number: number): Promise<unknown> => {
       const documents = await manager.app.get(MachineStateRepository, { strict: false }).newest();
       return documents.get(node(number))?.sections?.writerRoles?.roles[0]?.health;
     };
-    await database.rows(`UPDATE machine SET facts = facts || '{"agentVersion":"0.3.0"}' WHERE id = $1`, [node(1)]);
     const check = { kind: 'imap', port: 143, username: 'probe', password: 'pa55word' };
     await cli(`redundancy-groups set-identity office mail --check-spec ${JSON.stringify(check)}`);
-    expect(await cli('redundancy-groups set-identity office mail --fall 5 --warm-up 10')).toContain(
-      'node-3 runs no health checks',
-    );
+    await cli('redundancy-groups set-identity office mail --fall 5 --warm-up 10');
     expect(await cli('redundancy-groups set-identity office mail --fall 5')).toContain('No change was needed');
     const { spec } = (await admin.get(await office())).body as Schemas['RedundancyGroupView'];
     expect(spec.identities[0]?.health).toMatchObject({
@@ -170,7 +166,7 @@ describe('a redundancy group', () => {
     });
     const stored = await healthIn(1);
     expect(stored).toMatchObject({ checks: [{ fall: 5, password: expect.stringMatching(/^sealed:/) as string }] });
-    expect(await healthIn(3)).toBeUndefined();
+    expect(await healthIn(3)).toEqual(stored);
     const document = (await manager.app.get(MachineStateRepository, { strict: false }).newest()).get(node(1))!;
     const opened = withOpened(document, new Map([...sealedSecretsOf(document)].map((one) => [one, 'opened'])));
     expect(opened.sections?.writerRoles?.roles[0]?.health).toMatchObject({ checks: [{ password: 'opened' }] });
@@ -178,18 +174,13 @@ describe('a redundancy group', () => {
     expect(await cli('redundancy-groups set-identity office www --check http', 1)).toContain('--check-port');
   });
 
-  it('names directories only where every agent can copy them, and one node never needs them twice', async () => {
-    const setSections = (sections: readonly string[]): Promise<unknown> =>
-      database.rows(`UPDATE machine SET facts = facts || $2 WHERE id = $1`, [node(3), JSON.stringify({ sections })]);
+  it('names directories, unless one node would need them twice', async () => {
     const sectionOf = async (number: number): Promise<unknown> =>
       (await manager.app.get(MachineStateRepository, { strict: false }).newest()).get(node(number))?.sections
         ?.identityData;
     const setMail = 'redundancy-groups set-identity office mail --directories spool';
     expect(await cli('redundancy-groups sync office mail', 5)).toContain('has no directories');
     expect(await sectionOf(3)).toBeUndefined();
-    await setSections(KNOWN_SECTIONS.filter((name) => name !== 'identityData'));
-    expect(await cli(setMail, 1)).toContain('Update directorate-agent on node-3');
-    await setSections(KNOWN_SECTIONS);
     await cli(setMail);
     await cli('redundancy-groups set-identity office mail --sync-minutes 5');
     const [mail] = await roles();

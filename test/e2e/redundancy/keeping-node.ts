@@ -23,7 +23,7 @@ import { HandMachine } from '../harness/hand-machine.js';
 import type { TestManager } from '../harness/manager.js';
 import type { Stores } from '../harness/stores.js';
 
-const AGENT = { agentVersion: '0.2.0', sections: [...KNOWN_SECTIONS] };
+const AGENT = { agentVersion: '0.4.0', sections: [...KNOWN_SECTIONS] };
 const REPORT_MS = 400;
 const done = (): Promise<void> => Promise.resolve();
 

@@ -98,7 +98,7 @@ describe('a rolling reboot', () => {
     const plan = await cli('reboot --dry-run');
     expect(plan).toMatch(/node-2 +agent[^]*node-3 +agent[^]*node-1 +agent +yes +mail to node-2/);
     expect(plan).toMatch(
-      /director-1: Its agent, version 0\.2\.0, is too old[^]*director-1: Outage.*loses 192\.0\.2\.80/,
+      /director-1: Its agent does not run as a systemd service[^]*director-1: Outage.*loses 192\.0\.2\.80/,
     );
     expect(await cli('reboot', 5)).toMatch(/No other director[^]*--accept-outage/);
     expect(await cli('status')).toContain('No rolling reboot');
@@ -205,7 +205,7 @@ describe('a rolling upgrade', () => {
     await configure('nodes update node-2 --roles app-server,sms');
     await configure('services add sms tcp/192.0.2.80:2775');
     for (const name of ['node-1', 'node-2']) await configure(`servers add sms --node ${name}`);
-    two.node.more = { ...two.node.more, agentVersion: '0.3.0' };
+    two.node.more = { ...two.node.more, agentVersion: '0.4.0' };
     director.connections.set('10.77.0.22', 3);
     await eventually('the plan', 60_000, async () => /node-2 +agent +yes/.test(await cli('upgrade --dry-run')));
     await start('upgrade', [two]);

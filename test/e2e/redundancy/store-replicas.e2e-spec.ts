@@ -93,14 +93,12 @@ describe('the replica of a store', () => {
     for (const node of [first, second]) await isTold(node, { arbiter: { electionSeconds: 3 } });
   });
 
-  it('keeps other stores off its nodes, and sites off those of release 0.2', async () => {
+  it('keeps other stores off its nodes', async () => {
     const other = await admin.post('/stores', {
       name: 'more',
       spec: { nodeId: second.machine.id, sizeBytes: 2 ** 30 },
     });
     expect(other.text).toContain('and host the store more');
-    const role = await admin.patch(`/nodes/${first.machine.id}`, { spec: { roles: ['storage', 'app-server'] } });
-    expect(role.text).toContain('and have the role app-server');
   });
 
   it('is exported and applied by the names of its nodes', async () => {

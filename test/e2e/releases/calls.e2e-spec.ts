@@ -2,16 +2,12 @@ import { execFile } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { programPath, RELEASES, releasesWith } from './release.js';
+import { programPath, RELEASES, LAST_RELEASE } from './release.js';
 
 const USAGE_ERROR = 2;
-const CALLS = new Set(
-  releasesWith('calls.txt').flatMap((name) =>
-    readFileSync(join(RELEASES, name, 'calls.txt'), 'utf8')
-      .trim()
-      .split('\n'),
-  ),
-);
+const CALLS = readFileSync(join(RELEASES, LAST_RELEASE, 'calls.txt'), 'utf8')
+  .trim()
+  .split('\n');
 
 /** Node's permission model keeps the program from writing files and from starting other programs. */
 const READ_ONLY = [
@@ -37,7 +33,7 @@ function statusOf(call: string): Promise<unknown> {
 }
 
 describe('the commands and flags of directorate-manager and directorate-agent', () => {
-  it.each([...CALLS])('still include: %s', async (call) => {
+  it.each(CALLS)('still include: %s', async (call) => {
     expect([0, 1]).toContain(await statusOf(call));
   });
 

@@ -6,6 +6,8 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { brotliDecompressSync } from 'node:zlib';
 import type { CaFiles } from '#libs/pki';
+import { OLDEST_PEER_RELEASE } from '#libs/contracts';
+import { oldAgentsPermissionFile } from '../../../apps/manager/src/installation/upgrade.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';
 import { type NodeCertificate, reissueCertificate } from './rejuvenation.js';
@@ -23,6 +25,13 @@ export const ENVIRONMENT = { DIRECTORATE_MANAGER_ADDRESSES: '127.0.0.1', DIRECTO
 /** The releases whose fixture has this file. Release 0.1 had no backups and no SMS, for example. */
 export const releasesWith = (file: string): string[] =>
   readdirSync(RELEASES).filter((name) => existsSync(join(RELEASES, name, file)));
+
+/** Only the fixture of the last release has programs, and descriptions of its interfaces. */
+export const LAST_RELEASE = OLDEST_PEER_RELEASE;
+
+/** Reads a compressed description of an interface of the last release. */
+export const readLastInterface = async (file: 'openapi.json' | 'cli.json'): Promise<unknown> =>
+  JSON.parse(brotliDecompressSync(await readFile(join(RELEASES, LAST_RELEASE, `${file}.br`))).toString()) as unknown;
 
 /** Returns the path of a program in the current build. */
 export const programPath = (name: string): string =>
@@ -55,8 +64,15 @@ export class Release {
     readonly facts: Facts,
   ) {}
 
-  /** Opens a release's fixture, with the database and the manager's directory as that release left them. */
+  /** Opens a release's fixture like `openUntouched`, and allows its upgrade however old its agents are. */
   static async open(name: string): Promise<Release> {
+    const release = await Release.openUntouched(name);
+    await writeFile(oldAgentsPermissionFile(join(release.stores.dir, 'state')), '');
+    return release;
+  }
+
+  /** Opens a release's fixture, with the database and the manager's directory as that release left them. */
+  static async openUntouched(name: string): Promise<Release> {
     const dir = join(RELEASES, name);
     const stores = await Stores.start({
       redisTls: async (folder) => {
@@ -125,10 +141,6 @@ export class Release {
 
   async readJson(file: string): Promise<unknown> {
     return JSON.parse(await readFile(this.pathOf(file), 'utf8')) as unknown;
-  }
-
-  async readCompressed(file: string): Promise<unknown> {
-    return JSON.parse(await readFile(await this.unpack(file), 'utf8')) as unknown;
   }
 
   /** Decompresses `NAME.br`, and returns the path of the result. */

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -19,7 +19,7 @@ import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
 import { type ApiDocument, missingFields, readableRoutes } from './answers.js';
 import { runCli } from './command-line.js';
-import { ENVIRONMENT, Release, RELEASES, releasesWith } from './release.js';
+import { ENVIRONMENT, Release, RELEASES, releasesWith, LAST_RELEASE, readLastInterface } from './release.js';
 
 /** These routes need an answer from a director's kernel, and this spec has no director. */
 const LIVE = ['/connections'];
@@ -43,6 +43,7 @@ interface Node {
 }
 
 describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => {
+  const isLast = name === LAST_RELEASE;
   let release: Release;
   let manager: TestManager;
   let client: ApiClient;
@@ -140,8 +141,8 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     expect((await client.get('/audit/verification')).body).toMatchObject({ isIntact: true });
   });
 
-  it('the API responses still have every field that it had', async () => {
-    const document = (await release.readCompressed('openapi.json')) as ApiDocument;
+  it('its data is served with every field that the API of the last release had', async () => {
+    const document = (await readLastInterface('openapi.json')) as ApiDocument;
     const routes = readableRoutes(document).filter(({ path }) => !LIVE.includes(path));
     const session = await manager.logIn(release.facts.user, release.facts.password);
     expect(routes.length).toBeGreaterThan(30);
@@ -155,11 +156,15 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     }
   });
 
-  it('its agent works with today’s manager, and today’s agent can replace it', async () => {
+  it.runIf(isLast)('its agent works with today’s manager', async () => {
     const old = await agentOf('agent', await release.agentBundle());
     await follows(old, release.facts.version, 'still-old');
     expect(old.log).toBe('');
     await old.kill();
+  });
+
+  it('today’s agent continues with the directory of its agent', async () => {
+    if (!isLast) await release.agentFolder('agent');
     const present = await AgentProcess.start(release.stores.dir, 'agent');
     agents.push(present);
     await follows(present, VERSION, 'updated');
@@ -169,7 +174,7 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     expect(items.map(({ code }) => code)).not.toContain('invalid-reports');
   });
 
-  it('its agent can still join', async () => {
+  it.runIf(isLast)('its agent can still join', async () => {
     const cluster = await TestCluster.startJoinable();
     try {
       const agent = await AgentProcess.start(cluster.stores.dir, 'agent', await release.agentBundle());
@@ -182,7 +187,26 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     }
   });
 
-  it('its director reads today’s documents', async () => {
+  it.runIf(isLast)('its agent could not join if it were a release older', async () => {
+    const cluster = await TestCluster.startJoinable();
+    try {
+      const bundle = await release.agentBundle();
+      await writeFile(bundle, (await readFile(bundle, 'utf8')).replace(/(?<=AGENT_VERSION = ")[^"]+/, '0.3.9'));
+      const agent = await AgentProcess.start(cluster.stores.dir, 'agent', bundle);
+      agents.push(agent);
+      const answer = await cluster.admin.post('/nodes', { joinKey: await agent.setup(), roles: ['app-server'] });
+      const { state, error } = await cluster.ended(answer, 30_000);
+      expect([state, error?.message]).toEqual(['failed', expect.stringContaining('0.3.9')]);
+      expect((await cluster.admin.get('/nodes')).body).toMatchObject({
+        items: [{ status: { membership: 'joining' } }],
+      });
+      await agent.kill();
+    } finally {
+      await cluster.stop();
+    }
+  });
+
+  it.runIf(isLast)('its director reads today’s documents', async () => {
     const { machineState } = await release.contracts();
     await client.patch('/director-settings', { spec: { timeouts: { tcpSeconds: 800 } } });
     const [command] = await database.rows<Command & Record<string, unknown>>(
@@ -195,7 +219,7 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     expect(machineState.safeParse(newest.state)).toMatchObject({ success: true });
   });
 
-  it('its other nodes read today’s documents', async () => {
+  it.runIf(isLast)('its other nodes read today’s documents', async () => {
     const { machineState } = await release.contracts();
     const commands = await database.rows<Command & Record<string, unknown>>(
       `SELECT DISTINCT ON (machine_id) id, type, payload, machine_id AS "machineId", machine_name AS "machineName"
@@ -210,7 +234,7 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     }
   });
 
-  it('its manager reads the reports of today’s agent', async () => {
+  it.runIf(isLast)('its manager reads the reports of today’s agent', async () => {
     const { report } = await release.contracts();
     const { id } = await node();
     await manager.stop();

@@ -11,7 +11,7 @@ import { GatewayProcess } from '../sms/harness/gateway-process.js';
 import { Provider } from '../sms/harness/provider.js';
 import { differences, type Exchange, replay } from './exchanges.js';
 import { copyRejuvenatedSpool, rejuvenateJournal } from './rejuvenation.js';
-import { ENVIRONMENT, programPath, Release, releasesWith } from './release.js';
+import { ENVIRONMENT, programPath, Release, releasesWith, LAST_RELEASE } from './release.js';
 
 /** `sms.json` of a release. */
 interface Recorded {
@@ -36,10 +36,10 @@ interface RecordedSpool extends Readonly<Record<'sent' | 'queued' | 'keyed', Spo
 }
 
 const PATIENT = { timeout: 90_000 };
-const CASES = releasesWith('sms.json').flatMap((name) => [
-  { name, gatewayOf: 'today' },
-  { name, gatewayOf: 'that release' },
-]);
+const CASES = [
+  ...releasesWith('sms.json').map((name) => ({ name, gatewayOf: 'today' })),
+  { name: LAST_RELEASE, gatewayOf: 'that release' },
+];
 
 /** Counts the messages, receipts and replies in the files of a spool. Each line sets or deletes one key. */
 async function countSpooled(files: readonly string[]): Promise<number> {

@@ -52,7 +52,7 @@ async function join(name: string, role: 'storage' | 'app-server' | 'director', a
   await database.rows('UPDATE machine SET addresses = $2, facts = $3 WHERE id = $1', [
     machine.id,
     JSON.stringify([{ address, prefixLength: 24 }]),
-    JSON.stringify({ agentVersion: '0.2.0', sections: SECTIONS }),
+    JSON.stringify({ agentVersion: '0.4.0', sections: SECTIONS }),
   ]);
   const redis = await machine.connect();
   machines.push({ machine, redis });
@@ -133,7 +133,7 @@ const readyFor = ({ source, from }: ImportQuestion): ImportAnswer => ({
 async function report(words: Readonly<Record<string, Partial<MachineReport>>>): Promise<void> {
   const at = new Date().toISOString();
   for (const { machine, redis } of machines) {
-    const own = { at, agentVersion: '0.2.0', sections: SECTIONS, ...words[machine.name] };
+    const own = { at, agentVersion: '0.4.0', sections: SECTIONS, ...words[machine.name] };
     await machine.report(redis, machine.machineReport(own));
   }
   await eventually('all reports to be heard', 10_000, () => {

@@ -16,7 +16,7 @@ import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import type { Stores } from '../harness/stores.js';
 
-const FACTS = { agentVersion: '0.2.0', sections: ['stores', 'mounts', 'sites'] };
+const FACTS = { agentVersion: '0.4.0', sections: ['stores', 'mounts', 'sites'] };
 const ALL = ['node-1', 'node-2', 'node-3'];
 
 interface Member {

@@ -9,6 +9,7 @@ import {
   type MachineReport,
   SERVED_SITES_PATH,
 } from '#libs/contracts';
+import type { MachineRole } from '#libs/domain';
 import { DocumentUpkeep } from '../../../apps/manager/src/fleet/machine-documents/document-upkeep.js';
 import { ObservationStore } from '../../../apps/manager/src/fleet/observations/observation-store.js';
 import { SiteSnapshots } from '../../../apps/manager/src/sites/documents/site-snapshots.js';
@@ -27,19 +28,18 @@ import type { TestManager } from '../harness/manager.js';
 import { queueTls } from '../harness/queue-tls.js';
 import type { Stores } from '../harness/stores.js';
 
-const FACTS = { agentVersion: '0.3.0', sections: ['stores', 'mounts', 'sites'] };
+const FACTS = { agentVersion: '0.4.0', sections: ['stores', 'mounts', 'sites'] };
 const SITES = 200;
 const silent = new Log('error', () => undefined, () => new Date()); // prettier-ignore
 
 type Sent = CommandPayload<'machine-state.apply'>;
 
-/** A node with the agent's real document store. With `isOld`, it answers as an agent of release 0.2 does. */
+/** A node with the agent's real document store. */
 interface Member {
   readonly machine: HandMachine;
   readonly documents: DocumentStore;
   /** The payloads by command id. */
   readonly received: Map<string, Sent>;
-  isOld: boolean;
 }
 
 let cluster: TestCluster;
@@ -47,22 +47,21 @@ let stores: Stores;
 let manager: TestManager;
 let admin: ApiClient;
 let current: Member;
-let old: Member;
+let other: Member;
 let siteId: string;
 
-async function apply({ documents, isOld }: Member, { state, edits }: Sent): Promise<Partial<CommandOutcome>> {
+async function apply({ documents }: Member, { state, edits }: Sent): Promise<Partial<CommandOutcome>> {
   try {
-    if (isOld && edits !== undefined) throw new CommandRefused('invalid-input', 'Unrecognized key: "edits"');
     await documents.accept(documents.complete(state, edits));
-    return { result: isOld ? {} : { listHashes: state.listHashes } };
+    return { result: { listHashes: state.listHashes } };
   } catch (error) {
     if (!(error instanceof CommandRefused)) throw error;
     return { outcome: 'refused', error: { code: error.code, message: error.message } };
   }
 }
 
-async function addMember(name: string, number: number, isOld: boolean): Promise<Member> {
-  const machine = await HandMachine.join(manager, stores, name, isOld ? ['app-server'] : ['app-server', 'storage']);
+async function addMember(name: string, number: number, roles: readonly MachineRole[]): Promise<Member> {
+  const machine = await HandMachine.join(manager, stores, name, roles);
   const addresses = JSON.stringify([{ address: `10.77.0.${number}`, prefixLength: 24 }]);
   await manager.query(
     `UPDATE machine SET addresses = '${addresses}', facts = '${JSON.stringify({ ...FACTS, links: [] })}' WHERE name = '${name}'`,
@@ -73,7 +72,6 @@ async function addMember(name: string, number: number, isOld: boolean): Promise<
     machine,
     documents: new DocumentStore(new StateDirectory(path), silent),
     received: new Map(),
-    isOld,
   };
   const redis = await machine.connect();
   // Like an agent, run each command once, because the relay delivers it again if the answer is slow.
@@ -98,7 +96,7 @@ async function finish(answer: { readonly body: unknown }): Promise<void> {
   await eventually('the operation to end', 20_000, async () => (await readState()) !== 'running');
   expect(await readState()).toBe('succeeded');
   const wanted = await newestDocuments(manager);
-  for (const { machine, documents } of [current, old]) {
+  for (const { machine, documents } of [current, other]) {
     expect(documents.current()?.sections).toEqual(wanted.get(machine.id)?.sections);
   }
 }
@@ -128,8 +126,8 @@ beforeAll(async () => {
   ({ stores, manager, admin } = cluster);
   await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
-  current = await addMember('current', 21, false);
-  old = await addMember('old', 22, true);
+  current = await addMember('current', 21, ['app-server', 'storage']);
+  other = await addMember('other', 22, ['app-server']);
   await admin.post('/stores', { name: 'main', spec: { nodeId: current.machine.id, sizeBytes: 1024 ** 3 } });
   const sites = Array.from({ length: SITES }, (_, at) => ({ spec: { domains: [`site-${at}.example`], php: false } }));
   await finish(await admin.post('/sites/bulk', { sites }));
@@ -137,12 +135,12 @@ beforeAll(async () => {
   siteId = site?.id ?? '';
 });
 afterAll(async () => {
-  for (const { machine } of [current, old]) await machine.leave();
+  for (const { machine } of [current, other]) await machine.leave();
   await cluster.stop();
 });
 
 describe('a change of one site', () => {
-  it('sends a current agent only that site, and stores it once', async () => {
+  it('sends an agent only that site, and stores it once', async () => {
     const before = await countObjects();
     expect(await countSentSites(current, 'first')).toEqual([1]);
     expect(await countObjects(`body->'domains' ? 'first.example'`)).toBe(1);
@@ -150,21 +148,10 @@ describe('a change of one site', () => {
     expect((await countObjects()) - before).toBeLessThanOrEqual(4);
   });
 
-  it('sends an agent of release 0.2 all sites', async () => {
-    expect(await countSentSites(old, 'second')).toEqual([SITES]);
-  });
-
   it('is sent again whole to a node that has lost its lists, and the next change is small again', async () => {
     await current.documents.remove();
     expect(await countSentSites(current, 'third')).toEqual([1, SITES]);
     expect(await countSentSites(current, 'fourth')).toEqual([1]);
-  });
-
-  it('is sent again whole to an agent that was downgraded', async () => {
-    current.isOld = true;
-    expect(await countSentSites(current, 'fifth')).toEqual([1, SITES]);
-    current.isOld = false;
-    expect(await countSentSites(current, 'sixth')).toEqual([SITES]);
   });
 
   it('is shown with the whole document in its command', async () => {
@@ -187,7 +174,7 @@ describe('a report that omits what is normal', () => {
 
   async function report(part: Partial<MachineReport>): Promise<void> {
     const observations = manager.app.get(ObservationStore, { strict: false });
-    for (const { machine } of [current, old]) {
+    for (const { machine } of [current, other]) {
       const own = machine.machineReport({ ...FACTS, appliedRevision: 1, ...part });
       await observations.put(manager.app.get(DataSource).manager, machine.id, { report: own, observedAt: new Date() });
     }

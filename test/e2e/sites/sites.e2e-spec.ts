@@ -71,7 +71,7 @@ beforeAll(async () => {
     { id: NODE, name: 'node-1', role: 'app-server', address: '10.77.0.21' },
   ]);
   await cluster.database.rows(
-    `UPDATE machine SET facts = '{"agentVersion":"0.2.0","sections":["stores","mounts","sites"]}'`,
+    `UPDATE machine SET facts = '{"agentVersion":"0.4.0","sections":["stores","mounts","sites"]}'`,
   );
 });
 afterAll(async () => {

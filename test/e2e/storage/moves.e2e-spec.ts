@@ -41,11 +41,10 @@ const told = new Map<string, MachineState>();
 const served: string[] = [];
 /** The serving states of all sites, with one line for each document. */
 const allServed = new Set<string>();
-/** What the agents report: how far the copies have progressed, and which sections the agents support. */
+/** What the agents report: how far the copies have progressed. */
 let copying: ObservedCopy['state'] = 'near';
 /** Names of sites whose files cannot be copied. */
 const broken = new Set<string>();
-let sections: readonly string[] = KNOWN_SECTIONS;
 let talking: NodeJS.Timeout;
 let site: { readonly id: string };
 
@@ -54,7 +53,7 @@ async function join(name: string, role: MachineRole, address: string): Promise<H
   await database.rows('UPDATE machine SET addresses = $2, facts = $3 WHERE id = $1', [
     machine.id,
     JSON.stringify([{ address, prefixLength: 24 }]),
-    JSON.stringify({ agentVersion: '0.2.0', sections: KNOWN_SECTIONS }),
+    JSON.stringify({ agentVersion: '0.4.0', sections: KNOWN_SECTIONS }),
   ]);
   const redis = await machine.connect();
   machines.push({ machine, redis });
@@ -79,8 +78,8 @@ function wordsOf({ id }: HandMachine): Partial<MachineReport> {
   const { stores: kept = [], mounts = [], copies = [], outsideCopies = [] } = document?.sections ?? {};
   return {
     at: new Date().toISOString(),
-    agentVersion: '0.2.0',
-    sections: [...sections],
+    agentVersion: '0.4.0',
+    sections: [...KNOWN_SECTIONS],
     appliedRevision: document?.revision ?? 0,
     stores: kept.map((store) => ({
       id: store.id,
@@ -246,21 +245,12 @@ describe('a site that moves to another store', () => {
     expect(await endOf(begun)).toMatchObject({ state: 'succeeded' });
     expect(await siteNow()).toMatchObject({ spec: { store: 'main' }, status: { copies: [] } });
   }, 180_000);
-
-  it('waits for agents that support moves', async () => {
-    sections = KNOWN_SECTIONS.filter((name) => name !== 'copies');
-    await eventually('the refusal', LIMIT_MS, async () => {
-      const answer = await admin.post(`/sites/${site.id}/move?dryRun=true`, { store: 'fast' });
-      return answer.status === 409 && problemOf(answer).detail.includes('is too old to move sites');
-    });
-  });
 });
 
 describe('an external NFS server', () => {
   const node = (): MachineState | undefined => told.get(machines.at(-1)?.machine.id ?? '');
 
   beforeAll(async () => {
-    sections = KNOWN_SECTIONS;
     await admin.post('/stores', { name: 'nas', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
     await eventually('it to be ready', LIMIT_MS, async () => {
       return (await admin.post(`/sites/${site.id}/move?dryRun=true`, { store: 'nas' })).status === 200;

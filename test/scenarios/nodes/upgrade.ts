@@ -2,6 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { brotliDecompressSync } from 'node:zlib';
+import { OLDEST_PEER_RELEASE } from '#libs/contracts';
 import type { LabProcess } from '../../../lab/src/index.js';
 import { RESPONDER_PORT } from '../support/agent.js';
 import type { ScenarioCluster } from '../support/cluster.js';
@@ -19,8 +20,8 @@ import { makeService, removeService, untilUp } from '../support/service.js';
 import { Visitors } from '../support/visitors.js';
 
 const ADDRESS = virtualIp('ipv4', 91);
-const RELEASE = fileURLToPath(new URL('../../../../test/releases/0.1/', import.meta.url));
-const FORMER = '0.1.0';
+const RELEASE = fileURLToPath(new URL(`../../../../test/releases/${OLDEST_PEER_RELEASE}/`, import.meta.url));
+const FORMER = `${OLDEST_PEER_RELEASE}.0`;
 /** The nodes whose agents are upgraded, one after the other, as an admin would install the packages. */
 const UPGRADED = [NODE_C, DIRECTOR] as const;
 

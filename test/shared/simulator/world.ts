@@ -29,7 +29,7 @@ export class World {
   readonly roles = new Map<string, WriterRole>();
   readonly log: string[] = [];
   disabledUntil: string | null = null;
-  /** False while the cluster has an agent of release 0.2. */
+  /** False for a document that release 0.2 stored. */
   hasFailsafe = true;
   /** An injected defect: a holder accepts a recorded confirmation in place of a new one. */
   replaysConfirmations = false;

@@ -31,13 +31,6 @@ export async function readScheduleSections(
   // A schedule of release 0.3 has no weeks and months.
   const retention: BackupRetention = schedule.spec;
   const { keptDays, keptWeeks = 0, keptMonths = 0 } = retention;
-  const full = { atMinute, keptDays, ...(keptWeeks + keptMonths > 0 && { keptWeeks, keptMonths }) };
-  // An agent of that release knows only days. It keeps all days of the period, or it would delete the monthly backups.
-  const inDays = { atMinute, keptDays: Math.max(keptDays, keptWeeks * 7, keptMonths * 31) };
-  return new Map(
-    machines.map(({ id, sections }) => [
-      id,
-      { backupSchedule: sections?.includes('backupDestination') ? full : inDays },
-    ]),
-  );
+  const backupSchedule = { atMinute, keptDays, ...(keptWeeks + keptMonths > 0 && { keptWeeks, keptMonths }) };
+  return new Map(machines.map(({ id }) => [id, { backupSchedule }]));
 }

@@ -7,7 +7,7 @@ import { SitesService } from '../sites/core/sites.service.js';
 import type { SiteEntity } from '../sites/model/site.entity.js';
 import { isOwner } from './grant-limits.js';
 import type { BackupDirectoryView, BrowseSiteBackup, SiteBackupsView, SiteBackupView } from './site-backup.dto.js';
-import { assertCanRestoreParts, canRestoreParts, type Holder, SiteHolders, toSiteParts } from './site-holders.js';
+import { type Holder, SiteHolders, toSiteParts } from './site-holders.js';
 import { toSitePath } from './site-paths.js';
 
 const PATIENCE_MS = 55_000;
@@ -38,7 +38,6 @@ export class SiteBackupContents {
     const { holders, warnings } = await this.holders.find(site, { databases: [] });
     const [holder] = holders;
     if (!holder?.store) throw new DomainError('conflict', warnings.join(' '));
-    assertCanRestoreParts(holder);
     const asking = this.questions.queryNode(actor, {
       ...addressTo(holder),
       type: 'backup.browse',
@@ -84,17 +83,12 @@ export class SiteBackupContents {
   }
 
   private async queryHolder(actor: Actor, site: SiteEntity, holder: Holder): Promise<BackupList> {
-    const asking = this.questions.queryNode(actor, {
+    const answer = await this.questions.queryNode(actor, {
       ...addressTo(holder),
       type: 'backup.list',
       kind: 'site.list-backups',
       payload: toSiteParts(actor, site, holder),
       title: `List the backups of ${site.name}`,
-    });
-    const answer = await asking.catch((cause: unknown) => {
-      if (!isOwner(actor) || canRestoreParts(holder)) throw cause;
-      // The error of an older agent may describe the destination.
-      throw new Error('Some backups cannot be read. Ask an operator.', { cause });
     });
     return backupList.parse(answer);
   }

@@ -22,7 +22,7 @@ import { canRestoreInSteps, SiteRestores } from './restores/site-restores.servic
 import { fitToBackup } from './fit-to-backup.js';
 import { SiteBackupContents } from './site-backup-contents.js';
 import type { RestoreSiteBackup, SitePartsChoice } from './site-backup.dto.js';
-import { assertCanRestoreParts, canRestoreParts, type Holder, SiteHolders, toSiteParts } from './site-holders.js';
+import { type Holder, SiteHolders, toSiteParts } from './site-holders.js';
 import { restartPhpAfter } from '../sites/model/cache-times.js';
 
 /** Makes and restores the backups of a site. The nodes do the work. */
@@ -92,7 +92,6 @@ export class SiteBackups {
     const site = await this.sites.getUnarchived(siteId);
     const { choice, terms } = readRestoreRequest(input, site.name);
     const chosen = await this.requireHolders(site, choice, { mayBeNone: zones });
-    for (const holder of chosen) if (holder.store !== null && isPartial(terms)) assertCanRestoreParts(holder);
     // No node restores zones, but only the nodes know the time of the backup.
     const asked = chosen.length > 0 ? chosen : (await this.holders.find(site, {})).holders;
     const { backups, warnings, times } = await this.contents.queryHolders(actor, site, asked);
@@ -195,7 +194,7 @@ export class SiteBackups {
     const until = new Date(this.clock.now().getTime() + RESTORE_BEGINS_WITHIN_MS).toISOString();
     const [, databaseHolder] = holders;
     let waitsFor: string | null = null;
-    if (databaseHolder !== undefined && canRestoreParts(databaseHolder)) {
+    if (databaseHolder !== undefined) {
       const trial = commandFor(databaseHolder, 'trial', 'Check that the dumps can be read');
       waitsFor = await this.outbox.add(tx, { ...trial, type, payload: { ...trial.payload, until, isTrial: true } });
     }

@@ -1,9 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { messagesVersionOf, PARTIAL_RESTORES_SINCE, type SiteParts } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import type { SiteParts } from '#libs/contracts';
 import { type Claim, readClaims } from '../databases/model/claims.js';
 import { ServiceConditions } from '../databases/status/service-conditions.js';
-import { type ReportingNode, Reports, supportsSection } from '../fleet/node-reports/reports.js';
+import { type ReportingNode, Reports } from '../fleet/node-reports/reports.js';
 import type { SiteEntity } from '../sites/model/site.entity.js';
 import { hostNodeIdOf } from '../storage/model/replica.js';
 import { StoreEntity } from '../storage/model/store.entity.js';
@@ -28,20 +27,11 @@ export interface Holders {
   readonly warnings: readonly string[];
 }
 
-export const canRestoreParts = ({ node }: Holder): boolean =>
-  messagesVersionOf(node.report?.agentVersion) >= PARTIAL_RESTORES_SINCE;
-
-export function assertCanRestoreParts(holder: Holder): void {
-  if (canRestoreParts(holder)) return;
-  const message = `The agent on ${holder.node.name} is older than release 0.4, and cannot list or restore single files or mailboxes.`;
-  throw new DomainError('conflict', message, { hint: 'Update the agent, or restore all files.' });
-}
-
 export const toSiteParts = (actor: Actor, { name }: SiteEntity, holder: Holder): SiteParts => ({
   site: name,
   store: holder.store,
   databaseIds: holder.databases.map(({ id }) => id),
-  ...(isOwner(actor) && canRestoreParts(holder) && { hidesDestination: true }),
+  ...(isOwner(actor) && { hidesDestination: true }),
 });
 
 /** Finds the nodes that have the backups of a site. */
@@ -84,8 +74,6 @@ export class SiteHolders {
     if (node === undefined || observed === undefined)
       return `No node serves the store ${store.name}. ${node?.silence ?? ''}`.trim();
     if (observed.backup === undefined) return describeMissingDestination('files', node);
-    if (!supportsSection(node, 'backupSchedule'))
-      return `The agent on ${node.name} is older than release 0.3. Update it, or use "directorate-agent restore" there.`;
     return { node, store: store.name, databases: [] };
   }
 

@@ -100,12 +100,10 @@ export class DnsChallenges {
   /** A node that is silent, or whose name server does not answer, gets no questions, so it is not waited for. */
   private async waitForNodes({ id, siteId, spec }: PlacedZone, signal: AbortSignal): Promise<void> {
     const stored = (await readZonesOfSites(this.transactor.reader, [siteId])).find((zone) => zone.id === id);
-    const [serial, { records }] = [stored?.serial ?? 0, stored?.spec ?? spec];
+    const serial = stored?.serial ?? 0;
     for (let waitedMs = 0; ; waitedMs += POLL_MS) {
       const answering = (await this.nameServers.read()).filter(({ report }) => report?.nameServer?.isServing === true);
-      const late = answering
-        .map((server) => judgeZoneOn(server, { id, serial }, records))
-        .find(({ state }) => state !== 'up');
+      const late = answering.map((server) => judgeZoneOn(server, { id, serial })).find(({ state }) => state !== 'up');
       if (answering.length > 0 && late === undefined) return;
       if (waitedMs >= NODES_PATIENCE_MS)
         throw new Error(

@@ -8,7 +8,6 @@ import type { DocumentSite } from '../sites/documents/hosting-sections.js';
 import { SiteSnapshots } from '../sites/documents/site-snapshots.js';
 import { type DnsServiceSpec, readDnsService } from './dns-service.entity.js';
 import { findObstacle, readZonesOfSites, toServedZone } from './dns-zone.js';
-import { limitToAgent } from './older-agents.js';
 
 /** Builds the section `dns` for the nodes with that role. */
 @Injectable()
@@ -47,9 +46,9 @@ export class DnsSections {
       transfers: toTransfers(service.spec),
     };
     return new Map(
-      nodes.map(({ id, addresses: own, messages }) => {
+      nodes.map(({ id, addresses: own }) => {
         const addresses = [...new Set([...service.spec.addresses, ...own.map(({ address }) => address)])];
-        return [id, { dns: { ...dns, zones: limitToAgent(dns.zones, messages), addresses } }];
+        return [id, { dns: { ...dns, addresses } }];
       }),
     );
   }

@@ -1,16 +1,9 @@
 import { Injectable } from '@nestjs/common';
-import {
-  acceptsRecord,
-  messagesVersionOf,
-  SERVED_ZONES_PATH,
-  type ServedRecord,
-  type ServedZone,
-} from '#libs/contracts';
+import { SERVED_ZONES_PATH, type ServedZone } from '#libs/contracts';
 import type { SharedList } from '../fleet/stored-documents/shared-list.js';
 import { StoredDocuments } from '../fleet/stored-documents/stored-documents.js';
 import { combineConditions, type ServerCondition } from '../fleet/node-reports/combine-conditions.js';
-import { type ReportingNode, Reports, supportsSection } from '../fleet/node-reports/reports.js';
-import { findSerialForAgent } from './older-agents.js';
+import { type ReportingNode, Reports } from '../fleet/node-reports/reports.js';
 
 /** A node with the role `dns`, and the zones that its name server was last given, by id. */
 export interface NameServer extends ReportingNode {
@@ -48,8 +41,6 @@ export class NameServers {
 export function judgeNameServer(node: ReportingNode): ServerCondition {
   const { name, report, silence } = node;
   if (report === null) return { state: 'unknown', reason: silence };
-  if (!supportsSection(node, 'dns'))
-    return { state: 'down', reason: `The agent on ${name} is too old for DNS: update it.` };
   const { isServing = false, fault = null } = report.nameServer ?? {};
   if (fault !== null) return { state: 'down', reason: `The name server on ${name} has a fault: ${fault}` };
   return isServing
@@ -57,39 +48,20 @@ export function judgeNameServer(node: ReportingNode): ServerCondition {
     : { state: 'unknown', reason: `The name server on ${name} has not answered yet.` };
 }
 
-/** Judges whether one name server has the zone with this serial and these records. */
-export function judgeZoneOn(
-  server: NameServer,
-  { id, serial }: Pick<ServedZone, 'id' | 'serial'>,
-  records: readonly ServedRecord[],
-): ServerCondition {
+/** Judges whether one name server has the zone with this serial. */
+export function judgeZoneOn(server: NameServer, { id, serial }: Pick<ServedZone, 'id' | 'serial'>): ServerCondition {
   const condition = judgeNameServer(server);
   if (condition.state !== 'up') return condition;
   const failed = server.report?.nameServer?.failedZones.find((one) => one.id === id);
   if (failed !== undefined) return { state: 'down', reason: `${server.name} cannot load the zone: ${failed.message}` };
-  const expected = findSerialForAgent(messagesVersionOf(server.report?.agentVersion), serial, records);
-  const isCurrent = (server.zones.get(id)?.serial ?? -1) >= expected;
+  const isCurrent = (server.zones.get(id)?.serial ?? -1) >= serial;
   return isCurrent ? condition : { state: 'unknown', reason: `${server.name} does not have the latest change yet.` };
 }
 
-export function judgeZone(
-  servers: readonly NameServer[],
-  zone: Pick<ServedZone, 'id' | 'serial'>,
-  records: readonly ServedRecord[],
-): ServerCondition {
+export function judgeZone(servers: readonly NameServer[], zone: Pick<ServedZone, 'id' | 'serial'>): ServerCondition {
   if (servers.length === 0) return { state: 'down', reason: 'No node has the role dns.' };
-  const condition = combineConditions(
-    servers.map((server) => judgeZoneOn(server, zone, records)),
+  return combineConditions(
+    servers.map((server) => judgeZoneOn(server, zone)),
     'Every name server has the zone.',
   );
-  for (const { name, report } of condition.state === 'up' ? servers : []) {
-    const messages = messagesVersionOf(report?.agentVersion);
-    const lacking = records.find((record) => !acceptsRecord(messages, record));
-    if (lacking !== undefined)
-      return {
-        state: 'degraded',
-        reason: `The agent on ${name} is too old for the record ${lacking.name} ${lacking.type}: update it.`,
-      };
-  }
-  return condition;
 }

@@ -48,7 +48,7 @@ export class ZoneStatuses {
       const secondaries = obstacle === null ? service.secondaries : [];
       const ofNodes: ServerCondition =
         obstacle === null
-          ? this.addSecondaryFault(judgeZone(servers, zone, records), id, secondaries)
+          ? this.addSecondaryFault(judgeZone(servers, zone), id, secondaries)
           : { state: 'down', reason: obstacle };
       return {
         ...base,

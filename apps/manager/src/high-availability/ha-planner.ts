@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type CheckResult, messagesVersionOf } from '#libs/contracts';
+import type { CheckResult } from '#libs/contracts';
 import { canonicalAddress, familyOf, type MachineRole } from '#libs/domain';
 import { DomainError } from '#libs/errors';
 import { parseJoinKey } from '#libs/join-key';
@@ -153,7 +153,6 @@ export class HaPlanner {
       addresses: addressesOf(key, node.facts, new Set()),
       networkPaths: paths,
       routedNetworks: facts.addressProviders.flatMap(({ networks }) => networks),
-      messages: messagesVersionOf(node.facts.agentVersion),
       checks: [...(await this.examiner.ownChecks(node)), ...checks],
       joinKey,
     };

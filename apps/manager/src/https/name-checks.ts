@@ -103,7 +103,7 @@ export class NameChecks {
     );
     const unready = answers.find(({ isReady }) => isReady === false);
     if (unready !== undefined)
-      return `${unready.node} does not answer the CA's challenge yet. It needs the current configuration and an agent of release 0.3 or later.`;
+      return `${unready.node} does not answer the CA's challenge yet. It needs the current configuration.`;
     return answers.some(({ isReady }) => isReady)
       ? null
       : `No ${NODE_NOUNS[purpose]} answers the manager on port ${context.port}.`;

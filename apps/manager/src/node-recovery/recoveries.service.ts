@@ -5,7 +5,7 @@ import { ChangesService } from '../changes/changes.service.js';
 import { readDatabaseServices } from '../databases/model/database-service.entity.js';
 import type { Machine } from '../fleet/machines/machine.js';
 import { MachineRepository } from '../fleet/machines/machine.repository.js';
-import { type ReportingNode, Reports, supportsSection } from '../fleet/node-reports/reports.js';
+import { type ReportingNode, Reports } from '../fleet/node-reports/reports.js';
 import { readMailService } from '../mail/model/mail-service.entity.js';
 import { type Actor, recordedActor } from '../platform/actor/actor.js';
 import { namesIn } from '../platform/common/names-in.js';
@@ -119,8 +119,6 @@ function requireAbleNode({ id, name }: Machine, members: readonly ReportingNode[
   const node = members.find((one) => one.id === id);
   if (node === undefined) throw new DomainError('node-busy', `${name} is joining or leaving the cluster.`);
   if (node.report === null) throw new DomainError('node-unreachable', node.silence);
-  if (!supportsSection(node, 'recoveries'))
-    throw new DomainError('conflict', `The agent on ${name} is too old to recover data: update it.`);
   return node;
 }
 

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { WebTool } from '#libs/contracts';
 import { readToolDomains, readWebmailDatabase } from '../databases/model/tool-logins.js';
-import { type ReportingNode, Reports, supportsSection } from '../fleet/node-reports/reports.js';
+import { type ReportingNode, Reports } from '../fleet/node-reports/reports.js';
 import { readMailService } from '../mail/model/mail-service.entity.js';
 import type { Actor } from '../platform/actor/actor.js';
 import { Transactor } from '../platform/database/transactor.js';
@@ -45,7 +45,6 @@ export class WebToolConditions {
 }
 
 function findProblem(node: ReportingNode, tool: WebTool): string | null {
-  if (!supportsSection(node, 'webTools')) return `The agent on ${node.name} is too old. Update it.`;
   const observed = node.report?.webTools?.find(({ name }) => name === tool);
   if (observed === undefined) return `${TITLES[tool]} has not started on ${node.name} yet.`;
   return observed.problem === null ? null : `On ${node.name}, ${observed.problem}.`;

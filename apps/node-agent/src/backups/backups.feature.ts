@@ -66,8 +66,7 @@ export function backupsFeature(context: FeatureContext, storage: Pick<Storage, '
         ...neededIf(kind === 'sftp', { ssh: 'openssh-client' }),
       };
     },
-    report: ({ acceptsNewFields }): Pick<MachineReport, 'ownBackupPlace' | 'backupDestination'> => {
-      if (!acceptsNewFields) return {};
+    report: (): Pick<MachineReport, 'ownBackupPlace' | 'backupDestination'> => {
       if (ownPlace !== null) return { ownBackupPlace: formatBackupLocation(ownPlace) };
       return backups.current === null ? {} : { backupDestination: backups.current.destination };
     },

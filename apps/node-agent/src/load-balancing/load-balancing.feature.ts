@@ -87,13 +87,12 @@ export function loadBalancingFeature(
         ipvs: isDirector ? await orFault('IPVS', capabilities.report(), null) : null,
       };
     },
-    report: ({ document, acceptsNewFields }): Pick<MachineReport, 'virtualServices' | 'failover' | 'routerCheck'> => {
-      const routerCheck = acceptsNewFields ? failover.routerCheck.report() : undefined;
+    report: ({ document }): Pick<MachineReport, 'virtualServices' | 'failover' | 'routerCheck'> => {
+      const routerCheck = failover.routerCheck.report();
       const shared = failover.watch.report();
       return {
         virtualServices: observedServices({
           document,
-          acceptsNewFields,
           director: director.table.view(),
           statistics: measuredCounts,
           health: (serviceId, serverId) => director.health(serviceId, serverId),

@@ -42,7 +42,6 @@ function seen(
     document: documentOf(1, { director: { virtualServices: services, adopted: [], settings: documentOf(1).director!.settings } }),
     director: { table: view.table(), kernel: view, decision: (id) => decisions.get(id), isOwned: ({ kind }) => kind === 'address' },
     statistics: null,
-    acceptsNewFields: true,
     health: (_service, id) => healthOf(id),
     drain: () => null,
   }; // prettier-ignore
@@ -68,18 +67,6 @@ describe(observedServices.name, () => {
     expect(told?.realServers[1]?.causes.at(-1)?.text).toBe('The kernel has it at weight 0, as decided.');
     expect(told?.realServers[1]?.isAsDecided).toBe(true);
     expect(told?.realServers[0]?.health).toMatchObject({ state: 'up', consecutive: 4, lastLatencyMs: 0.7 });
-  });
-
-  it('sends a manager of release 0.1 only the fields of a server that it knows', () => {
-    const down = () => ({ ...health('down'), lastingReason: 'status 503', answer: '503' });
-    const [service] = observedServices({ ...seen([pool(1)], new Set()), health: down, acceptsNewFields: false });
-    expect(
-      Object.keys(service?.realServers[0] ?? {})
-        .sort()
-        .join(' '),
-    ).toBe(
-      'activeConnections address causes checks config counters drain health id inactiveConnections persistentConnections port role',
-    );
   });
 
   it('reports foreign services, missing services and unconfigured servers', () => {

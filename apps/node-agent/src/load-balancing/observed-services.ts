@@ -7,8 +7,6 @@ import type { DirectorView } from './director/table/ipvs-table.part.js';
 
 export interface ReportSources {
   readonly document: MachineState | null;
-  /** False for a manager of release 0.1, which refuses a report with a field that it does not know. */
-  readonly acceptsNewFields: boolean;
   readonly director: DirectorView;
   readonly statistics: IpvsStatistics | null;
   readonly health: (serviceId: string, serverId: string) => ServerHealth | null;
@@ -134,11 +132,6 @@ function observedServer(seen: Seen): ObservedRealServer {
   const { desired, server, present, sources, detail } = seen;
   const health = sources.health(desired.id, server.id);
   const isDetailed = detail.isWorthwhile(isPlain(seen, health));
-  const newFields = {
-    lastingReason: health?.lastingReason,
-    answer: health?.answer,
-    isAsDecided: isDetailed ? isAsDecided(seen) : undefined,
-  };
   return {
     ...usageOf(desired.key, server, sources.statistics),
     id: server.id,
@@ -150,7 +143,9 @@ function observedServer(seen: Seen): ObservedRealServer {
     checks: isDetailed ? [...(health?.checks ?? [])].slice(0, MAX_CHECKS) : [],
     causes: isDetailed ? causesOf(seen) : [],
     drain: sources.drain(desired.id, server.id),
-    ...(sources.acceptsNewFields ? newFields : {}),
+    lastingReason: health?.lastingReason,
+    answer: health?.answer,
+    isAsDecided: isDetailed ? isAsDecided(seen) : undefined,
   };
 }
 

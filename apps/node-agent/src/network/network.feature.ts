@@ -97,8 +97,7 @@ export function networkFeature(
       'network.confirm': () => networkChanges.confirm(),
       'network.undo': () => networkChanges.undo(),
     },
-    report: ({ acceptsNewFields }): Pick<MachineReport, 'networkSettings'> =>
-      acceptsNewFields ? { networkSettings: networkChanges.report() } : {},
+    report: (): Pick<MachineReport, 'networkSettings'> => ({ networkSettings: networkChanges.report() }),
     failures: () => [...addressWatch.failures(), ...networkChanges.failures()],
     managesAddress: (at, address) => networkPart.isManaged(at, address),
     exports: { isSettled: () => networkPart.isSettled(), roleAddresses },

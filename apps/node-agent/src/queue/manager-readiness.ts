@@ -7,8 +7,7 @@ import { managerServerName } from '#libs/pki';
 import type { Membership } from '../identity/identity.js';
 
 const ANSWER_MS = 3000;
-/** Managers before release 0.3 call themselves ready without Redis. */
-const ready = z.object({ status: z.literal('ready'), queue: z.literal('ok') });
+const ready = z.object({ status: z.literal('ready') });
 
 /** Whether the cluster's manager at this address says that it is active and connected to its Redis. */
 export async function isManagerReady({ clusterId, caPem, endpoints }: Membership, address: string): Promise<boolean> {

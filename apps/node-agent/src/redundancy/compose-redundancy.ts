@@ -74,7 +74,6 @@ export interface Redundancy extends Pick<RoleElector, 'confirmTerms' | 'releaseA
   stop(): Promise<void>;
   /** Stops, but leaves the roles that are active here to the next agent process. */
   stopForRestart(): Promise<void>;
-  holdsRole(isChosen: RoleFilter): boolean;
   handOverRoles(isChosen: RoleFilter): Promise<void>;
   /** Hands over the identities that have directories, while their successors can still fetch the last changes. */
   handOverData(): Promise<void>;
@@ -223,7 +222,6 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
       await partnership.reconcile(null);
       log.info('the writer roles keep running, and wait for the next agent');
     },
-    holdsRole: (isChosen) => roles.holds(isChosen),
     handOverRoles,
     handOverData: async () => {
       const roleIds = standbyData.listHeldRoleIds();
@@ -247,7 +245,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     },
     report: () => {
       const [seen, writerRoles] = [arbiter.report(), roles.report()];
-      const copies = (context.document()?.messages ?? 1) >= 2 ? standbyData.report() : undefined;
+      const copies = standbyData.report();
       return {
         ...(seen === undefined
           ? {}

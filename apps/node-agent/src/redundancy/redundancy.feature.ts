@@ -63,8 +63,7 @@ export function redundancyFeature(
     packages: ({ identityData }) => neededIf(identityData !== undefined, COPYING_PROGRAMS),
     packageSets: { voter: () => ({ '/usr/bin/etcd': 'etcd-server' }) },
     unwantedUnits: { 'etcd-server': ['etcd.service'] },
-    measure: async ({ acceptsNewFields, orFault }): Promise<Pick<MachineReport, 'hasEtcd' | 'etcdVersion'>> => {
-      if (!acceptsNewFields) return {};
+    measure: async ({ orFault }): Promise<Pick<MachineReport, 'hasEtcd' | 'etcdVersion'>> => {
       const etcdVersion = await orFault('etcd version', redundancy.readEtcdVersion(), undefined);
       return { hasEtcd: hasEtcd(), ...(etcdVersion === undefined ? {} : { etcdVersion }) };
     },

@@ -3,29 +3,20 @@ import type { Storage } from '../storage/compose-storage.js';
 import type { Redundancy } from './compose-redundancy.js';
 
 export interface RoleShutdownParts {
-  readonly redundancy: Pick<Redundancy, 'holdsRole' | 'handOverRoles' | 'stop' | 'passLead'>;
+  readonly redundancy: Pick<Redundancy, 'handOverRoles' | 'stop' | 'passLead'>;
   readonly storage: Pick<Storage, 'unmountOwnExport' | 'waitForFailovers'>;
-  readonly sites: { drainAfterStoreMove(): Promise<void>; stopServersOnce(): Promise<void> };
+  readonly sites: { stopServersOnce(): Promise<void> };
 }
 
 /** How a node gives up its writer roles before it shuts down, without taking a store from under its own sites. */
 export function roleShutdownSteps({ redundancy, storage, sites }: RoleShutdownParts): ShutdownSteps {
-  const holdsStore = (): boolean => redundancy.holdsRole(({ kind }) => kind === 'store');
-  let hasHeldStore = false;
   const handOverServices = async (): Promise<void> => {
-    hasHeldStore = holdsStore();
     await redundancy.handOverRoles(({ kind }) => kind !== 'manager');
     await storage.waitForFailovers();
   };
-  const drainAgain = async (): Promise<void> => {
-    if (hasHeldStore && !holdsStore()) await sites.drainAfterStoreMove();
-  };
   return {
     handOverRoles: [{ name: 'hand over the writer roles', run: handOverServices }],
-    handOverManager: [
-      { name: 'hand over the manager', run: () => redundancy.handOverRoles(() => true) },
-      { name: 'drain the sites again', run: drainAgain },
-    ],
+    handOverManager: [{ name: 'hand over the manager', run: () => redundancy.handOverRoles(() => true) }],
     stopServers: [
       // One of only two voters passes the casting vote on here, while its etcd is still running.
       {

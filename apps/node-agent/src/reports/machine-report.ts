@@ -5,21 +5,14 @@ import { oneLine } from '../shared/one-line.js';
 
 const MOST_FAILURES = 100;
 const MOST_CONCERNS = 200;
-/** The first message version with per-part progress. Older managers refuse a report with unknown fields. */
-const FIRST_WITH_PARTS = 2;
 
-/**
- * Reports how much of its document the node has applied. `messages` is the message version that the manager
- * understands.
- */
+/** Reports how much of its document the node has applied. */
 export function reportedProgress(
   { applied, failures, serviceFailures }: Pick<ReconcilerState, 'applied' | 'failures' | 'serviceFailures'>,
   faults: readonly Failure[],
-  messages: number,
 ): Pick<MachineReport, 'applied' | 'failures'> {
   const all: readonly PartFailure[] = [...failures, ...serviceFailures, ...faults];
   const reported = all.slice(0, MOST_FAILURES);
-  if (messages < FIRST_WITH_PARTS) return { failures: reported.map(inWords) };
   // A part whose failures were cut from the report must not be reported as applied.
   const unsaid = new Set(all.slice(MOST_FAILURES).map(({ part }) => part));
   return {

@@ -29,6 +29,11 @@ it('reports again within seconds after a report that took minutes', async () => 
     isConnected: () => true,
     features: [],
     reportFeatures: slowly,
+    certificate: () => Promise.resolve(null),
+    leaveRequest: () => null,
+    programUpdates: { report: () => [] },
+    findMissingPackages: () => Promise.resolve([]),
+    abilities: [],
     resources: () => Promise.resolve(null),
     tunnels: { names: () => Promise.resolve([]) },
     ipvs: { names: () => Promise.resolve([]) },
@@ -36,7 +41,7 @@ it('reports again within seconds after a report that took minutes', async () => 
     identity: { member: () => null },
     copyCheck: { reason: () => null, failures: () => [] },
     documents: { current: () => null },
-    reconciler: { state: () => ({ appliedRevision: 0, failures: [], serviceFailures: [] }) },
+    reconciler: { state: () => ({ appliedRevision: 0, applied: {}, failures: [], serviceFailures: [] }) },
     log: { error: (_what: string, about: object) => expect.fail(JSON.stringify(about)) },
   } as unknown as ReporterOptions);
   reporter.start();
@@ -46,10 +51,7 @@ it('reports again within seconds after a report that took minutes', async () => 
   expect(next - slow).toBeLessThanOrEqual(5000);
 });
 
-it.each([
-  [undefined, []],
-  [2, ['certificate', 'hasIpvs', 'held', 'resources', 'sections']],
-])('sends a manager that reads message version %s only the fields that it supports', async (messages, later) => {
+it('reports its sections and resources before it has a document', async () => {
   const nothing = (): Promise<null> => Promise.resolve(null);
   const reporter = new Reporter({
     clock: { monotonicMs: () => 0, now: () => new Date() },
@@ -64,14 +66,13 @@ it.each([
     programUpdates: { report: () => [] },
     abilities: [],
     identity: { member: () => null },
-    documents: { current: () => ({ messages, roles: [], director: null }) },
+    documents: { current: () => null },
     certificate: () => Promise.resolve({ expiresAt: new Date().toISOString(), csrPem: null }),
     copyCheck: { reason: () => 'it was elsewhere', failures: () => [] },
     reconciler: { state: () => ({ appliedRevision: 0, applied: {}, failures: [], serviceFailures: [] }) },
     findMissingPackages: () => Promise.resolve([]),
   } as unknown as ReporterOptions);
-  const fields = Object.keys(await reporter.report());
-  expect(['certificate', 'hasIpvs', 'held', 'resources', 'sections'].filter((field) => fields.includes(field))).toEqual(
-    later,
+  expect(Object.keys(await reporter.report())).toEqual(
+    expect.arrayContaining(['certificate', 'hasIpvs', 'held', 'resources', 'sections']),
   );
 });

@@ -124,8 +124,7 @@ export class Reporter {
     const earlyMs = this.endedMs + pauseMs - clock.monotonicMs();
     if (earlyMs > 0) await clock.sleep(earlyMs);
     const beganMs = clock.monotonicMs();
-    const messages = this.options.documents.current()?.messages ?? 1;
-    outbox.machineReport(this.usage.thin(await this.report(), messages, beganMs));
+    outbox.machineReport(this.usage.thin(await this.report(), beganMs));
     this.endedMs = clock.monotonicMs();
     this.costMs = this.endedMs - beganMs;
   }
@@ -140,16 +139,15 @@ export class Reporter {
         faults.push({ subject, message: messageOf(error) });
         return otherwise;
       });
-    const acceptsNewFields = (document?.messages ?? 1) >= 2;
-    const tunnelModules = acceptsNewFields ? await orFault('tunnel modules', tunnels.names(), null) : null;
-    const ipvsModule = acceptsNewFields ? await orFault('the module ip_vs', this.options.ipvs.names(), null) : null;
-    const resources = acceptsNewFields ? await orFault('memory and disk', this.options.resources(), null) : null;
-    const certificate = acceptsNewFields ? await orFault('certificate', this.options.certificate(), null) : null;
-    const held = acceptsNewFields ? copyCheck.reason() : null;
-    const leaveRequest = acceptsNewFields ? this.options.leaveRequest() : null;
-    const restartsNeeded = acceptsNewFields ? this.options.programUpdates.report() : [];
-    const missingPackages = acceptsNewFields ? await orFault('packages', this.options.findMissingPackages(), []) : [];
-    const featureFields = await this.options.reportFeatures({ document, acceptsNewFields, orFault });
+    const tunnelModules = await orFault('tunnel modules', tunnels.names(), null);
+    const ipvsModule = await orFault('the module ip_vs', this.options.ipvs.names(), null);
+    const resources = await orFault('memory and disk', this.options.resources(), null);
+    const certificate = await orFault('certificate', this.options.certificate(), null);
+    const held = copyCheck.reason();
+    const leaveRequest = this.options.leaveRequest();
+    const restartsNeeded = this.options.programUpdates.report();
+    const missingPackages = await orFault('packages', this.options.findMissingPackages(), []);
+    const featureFields = await this.options.reportFeatures({ document, orFault });
     return {
       kind: 'machine',
       at: clock.now().toISOString(),
@@ -160,11 +158,11 @@ export class Reporter {
       uptimeSeconds: uptimeSeconds(),
       roles: [...(document?.roles ?? identity.member()?.roles ?? [])],
       appliedRevision: state.appliedRevision,
-      ...reportedProgress(
-        state,
-        [...copyCheck.failures(), ...features.flatMap((feature) => feature.failures?.() ?? []), ...faults],
-        document?.messages ?? 1,
-      ),
+      ...reportedProgress(state, [
+        ...copyCheck.failures(),
+        ...features.flatMap((feature) => feature.failures?.() ?? []),
+        ...faults,
+      ]),
       addresses: ownAddresses()
         .filter(({ device }) => isDeviceName(device))
         .slice(0, 4096)
@@ -174,7 +172,8 @@ export class Reporter {
       ...(held === null ? {} : { held: oneLine(held, 1000) }),
       ...(missingPackages.length === 0 ? {} : { missingPackages }),
       ...(restartsNeeded.length === 0 ? {} : { restartsNeeded }),
-      ...(acceptsNewFields ? { abilities: [...this.options.abilities], sections: [...KNOWN_SECTIONS] } : {}),
+      abilities: [...this.options.abilities],
+      sections: [...KNOWN_SECTIONS],
       ...(resources === null ? {} : { resources }),
       ...(tunnelModules === null ? {} : { tunnelModules: [...tunnelModules] }),
       ...(ipvsModule === null ? {} : { hasIpvs: ipvsModule.length > 0 }),

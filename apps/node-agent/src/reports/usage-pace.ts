@@ -3,17 +3,13 @@ import type { MachineReport } from '#libs/contracts';
 /** The usage of more directories or databases than this is reported only every `PAUSE_MS`. */
 const ALWAYS_REPORTED = 20;
 const PAUSE_MS = 30_000;
-/** The first message version whose manager keeps the last usage. */
-const FIRST_THAT_KEEPS_USAGE = 3;
 
 /** Leaves the disk usage of directories and databases out of most reports, because it is long and changes slowly. */
 export class UsagePace {
   /** When the usage was last reported, and for how many entries, by the id of the store or database service. */
   private readonly reported = new Map<string, { readonly atMs: number; readonly count: number }>();
 
-  /** `messages` is the message version that the manager understands. */
-  thin(report: MachineReport, messages: number, nowMs: number): MachineReport {
-    if (messages < FIRST_THAT_KEEPS_USAGE) return report;
+  thin(report: MachineReport, nowMs: number): MachineReport {
     const stores = report.stores?.map((store) =>
       this.claimTurn(store.id, store.folders.length, nowMs) ? store : { ...store, folders: [], isUsageOmitted: true },
     );

@@ -20,11 +20,10 @@ function recordingParts(
     return outcomes[name]?.() ?? Promise.resolve();
   };
   const roleParts: RoleShutdownParts = {
-    sites: { drainAfterStoreMove: step('drain sites again'), stopServersOnce: step('stop nginx') },
+    sites: { stopServersOnce: step('stop nginx') },
     redundancy: {
       handOverRoles: (isChosen) =>
         step(isChosen({ id: 'manager', kind: 'manager' }) ? 'hand over all' : 'hand over others')(),
-      holdsRole: () => false,
       stop: step('release'),
       passLead: step('pass lead'),
     },
@@ -79,27 +78,6 @@ describe(NodeShutdown.name, () => {
       'disconnect',
       'pass lead',
     ]);
-  });
-
-  it('keeps nginx for the visitors that panic mode sent back while the store moved', async () => {
-    const [calls, clock] = [[] as string[], new FakeClock()];
-    const parts = recordingParts(calls, { 'drain sites again': () => clock.sleep(20_000) });
-    parts.redundancy.holdsRole = (isChosen) =>
-      !calls.includes('hand over others') && isChosen({ id: 'main', kind: 'store' });
-    const result = new NodeShutdown(shutdownStages(parts), clock, silent).prepare();
-    await yieldToTasks();
-    expect(calls.slice(-3)).toEqual(['await stores', 'hand over all', 'drain sites again']);
-    clock.pass(20_000);
-    expect((await result).failures).toEqual([]);
-    expect(calls).toContain('stop nginx');
-  });
-
-  it('does not drain again if no node took the store', async () => {
-    const calls: string[] = [];
-    const parts = recordingParts(calls);
-    parts.redundancy.holdsRole = () => true;
-    await new NodeShutdown(shutdownStages(parts), new FakeClock(), silent).prepare();
-    expect(calls).not.toContain('drain sites again');
   });
 
   it('ends before systemd gives up', async () => {

@@ -3,7 +3,7 @@ import { oneLine } from '../shared/one-line.js';
 
 /** With more sites than this, the report lists only those that are not being served normally. */
 const ALL_ARE_LISTED = 20;
-/** The same limit for a manager before release 0.3, which cannot distinguish omitted from missing sites. */
+/** The same limit if the manager has not named the list, so that it cannot distinguish omitted from missing sites. */
 const ALL_ARE_LISTED_WITHOUT_HASH = 500;
 const DETAILS = {
   serving: 'is served',

@@ -62,7 +62,6 @@ export async function sitesFeature(context: FeatureContext, storage: Pick<Storag
       isServing: () => part.isServing(),
       findSandboxObstacle: () => part.sandboxes.report().unsandboxedBecause,
       restartPhp: () => part.restartPhp(),
-      drainAfterStoreMove: () => part.drainAfterStoreMove(context.document()),
       stopServersOnce,
     },
   } satisfies Feature;

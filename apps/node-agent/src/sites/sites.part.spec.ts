@@ -670,20 +670,8 @@ describe(SitesPart.name, () => {
     expect(processes.running.size).toBe(0);
   });
 
-  it.each([
-    [{ messages: 4 }, 0],
-    [{ messages: 4, hasDirectorBefore4: true }, 20_000],
-    [{ messages: 3 }, 20_000],
-  ])('waits after the move of a store only for older directors: %j', async (document, waitMs) => {
-    await serve(one);
-    const beganMs = clock.monotonicMs();
-    await part.drainAfterStoreMove(document);
-    expect(clock.monotonicMs() - beganMs).toBe(waitMs);
-  });
-
   it('does not delay the shutdown of a node that serves no sites', async () => {
     await part.drain();
-    await part.drainAfterStoreMove(null);
     await part.stopServers();
     expect([clock.monotonicMs(), host.sites.shared.size]).toEqual([0, 0]);
   });

@@ -80,8 +80,6 @@ const CHECK_MS = 60_000;
 const RETRY_MS = 10_000;
 /** How long open requests may continue when the node shuts down. */
 const LAST_REQUESTS_SECONDS = 30;
-/** The time that other app servers get to reconnect to a store that has moved, and to pass their health checks again. */
-const PEER_RECOVERY_MS = 12_000;
 const LACK_OF_NGINX = 'nginx is not installed: apt install nginx-light';
 
 interface LastCheck {
@@ -202,18 +200,6 @@ export class SitesPart implements MachinePart {
     if (!(await servers.front.isRunning())) return;
     await this.health.failPermanently(SHUTDOWN_NOTICES.appServer);
     await waitUntilNoVisitors(() => servers.accessLogBytes(), clock);
-  }
-
-  /**
-   * While a store moves, every app server can fail its health check. The panic mode of a director before 0.4 then sends
-   * visitors back here.
-   */
-  async drainAfterStoreMove(document: Pick<MachineState, 'messages' | 'hasDirectorBefore4'> | null): Promise<void> {
-    const { servers, clock } = this.options;
-    const mayHaveOldDirector = (document?.messages ?? 1) < 4 || document?.hasDirectorBefore4 === true;
-    if (!mayHaveOldDirector || !(await servers.front.isRunning())) return;
-    await clock.sleep(PEER_RECOVERY_MS);
-    await this.drain();
   }
 
   /** Lets the open requests end, and stops the servers. The next reconciliation would start them again. */

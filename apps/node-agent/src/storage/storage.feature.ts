@@ -27,8 +27,10 @@ export function storageFeature(context: FeatureContext, { backups }: Pick<Storag
       ...neededIf(copies.length > 0, COPYING_PROGRAMS),
     }),
     packageSets: { store: () => KEEPING_PROGRAMS, 'store-replica': () => ({ drbdadm: 'drbd-utils' }) },
-    report: ({ acceptsNewFields }): Pick<MachineReport, 'hasDrbd'> & ReturnType<Storage['report']> =>
-      acceptsNewFields ? { hasDrbd: hasDrbd(), ...storage.report() } : {},
+    report: (): Pick<MachineReport, 'hasDrbd'> & ReturnType<Storage['report']> => ({
+      hasDrbd: hasDrbd(),
+      ...storage.report(),
+    }),
     exports: storage,
   } satisfies Feature;
 }

@@ -104,7 +104,6 @@ export class BusyDirector {
       statistics: this.statistics(),
       health: () => health,
       drain: () => null,
-      acceptsNewFields: true,
     });
   }
 }

@@ -21,7 +21,6 @@ import { NoRoute } from '../dispatch/admission.js';
 import type { Dispatcher } from '../dispatch/dispatcher.js';
 import type { NewMessage } from '../journal/new-message.js';
 import { JournalUnavailable } from '../journal/journal-client.js';
-import { findUnsendable } from '../links/user-data.js';
 import { newId } from '../shared/new-id.js';
 
 /** A message as submitted by a client. */
@@ -106,9 +105,6 @@ export class Intake {
     };
     if (submission.options && Object.keys(submission.options).length > 0) message.options = submission.options;
     if (warning !== null) message.options = { warning, ...message.options };
-    // The journal of release 0.2, which has no spool either, would drop the options.
-    if (section.spool === undefined && findUnsendable(message.options ?? {}, false) !== null)
-      throw tryAgain('This kind of message needs a newer manager.');
     allowances.countMessage(account);
     const result = await dispatcher.accept(message).catch((error: unknown): never => {
       if (error instanceof JournalUnavailable) throw tryAgain('Messages cannot be stored now.');

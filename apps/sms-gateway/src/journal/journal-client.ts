@@ -4,7 +4,6 @@ import {
   FrameReader,
   journalAnswers,
   journalReply,
-  isExpulsion,
   type JournalAnswer,
   type JournalReply,
   type JournalRequest,
@@ -73,8 +72,6 @@ export class JournalClient {
   hasLease = false;
   /** True if the journal has answered that this node is no longer a gateway. */
   isExpelled = false;
-  /** Whether the journal joins the parts of received texts. False for the journal of release 0.2. */
-  joinsParts = true;
   private readonly calls = new Map<number, Call>();
   private socket: TLSSocket | null = null;
   /** The current socket. Unlike `socket`, it is also set before the `open` request has succeeded. */
@@ -231,15 +228,10 @@ export class JournalClient {
       }
     });
     socket.once('close', () => this.forgetUnrepeatable());
-    const {
-      epoch,
-      leaseMs,
-      joinsParts = false,
-    } = await this.sendRequest('open', { epoch: this.epoch, knowsOptions: true }, socket);
+    const { epoch, leaseMs } = await this.sendRequest('open', { epoch: this.epoch, knowsOptions: true }, socket);
     if (this.epoch !== null && epoch !== this.epoch) this.options.onLoss();
     this.epoch = epoch;
     this.leaseMs = leaseMs;
-    this.joinsParts = joinsParts;
     this.socket = socket;
     const sentMs = performance.now();
     for (const call of this.calls.values()) {
@@ -292,7 +284,7 @@ export class JournalClient {
       // A refused heartbeat means that the whole journal is down. `fault` reports that until a request succeeds again,
       // so the earlier refusal must not keep the gateway unhealthy after the outage.
       else if (call.verb === 'beat') this.lastStoreRefusal = null;
-      this.isExpelled ||= isExpulsion(reply.fault);
+      this.isExpelled ||= reply.fault.isExpelled === true;
       call.reject(new JournalUnavailable(reply.fault.message));
     } else call.reject(new Error(`the journal refused the ${call.verb} request: ${reply.fault.message}`));
   }

@@ -64,7 +64,7 @@ class Simulation {
     const [own, peer, loss] = [this.gateways.get(id), this.gateways.get(peerId), this.losses.get(id + peerId)];
     if (own === undefined || peer === undefined || own === peer) return;
     const claimedIds = [...own.links.listOwnIds(), ...own.links.listOrphans().map((link) => link.id)];
-    const status = { hasJournal: id === this.leasedId, claimedIds, links: [], binds: [], optOuts: [] };
+    const status = { hasJournal: id === this.leasedId, claimedIds, links: [], binds: [], optOuts: [], spooledCount: 0 };
     await own.promises.ask(peerId, claimedIds, () => {
       const answer = loss === 'requests' ? [] : peer.promises.answer(id, status, peer.links.listOwnIds());
       return loss === undefined ? Promise.resolve(answer) : Promise.reject(new Error('lost'));

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { isLeasePending, type WithheldLink, type ObservedSmsLink, type SmsClass, type SmsLink } from '#libs/contracts';
+import type { WithheldLink, ObservedSmsLink, SmsClass, SmsLink } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { LinkState } from '#libs/sms';
 import { oneLine } from '../shared/one-line.js';
@@ -87,7 +87,7 @@ export class GatewayLink implements LinkState {
   private get awaitsFirstBind(): boolean {
     if (this.trouble === null || this.isShared) return false;
     const holder = this.transport ?? this.elsewhere;
-    return holder === null ? this.withheld === null || isLeasePending(this.withheld) : holder.isConnecting === true;
+    return holder === null ? this.withheld === null || this.withheld.isPending === true : holder.isConnecting === true;
   }
 
   get inFlight(): number {
@@ -253,7 +253,10 @@ export class GatewayLink implements LinkState {
 
   private condition(): Pick<ObservedSmsLink, 'state' | 'detail'> {
     if (this.withheld !== null && !this.isHeld)
-      return { state: isLeasePending(this.withheld) ? 'connecting' : 'failed', detail: oneLine(this.withheld.reason) };
+      return {
+        state: this.withheld.isPending === true ? 'connecting' : 'failed',
+        detail: oneLine(this.withheld.reason),
+      };
     if (this.transport === null) {
       return {
         state: 'standby',

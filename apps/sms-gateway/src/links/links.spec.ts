@@ -89,7 +89,6 @@ describe(GatewayLink.name, () => {
   });
 
   it.each([
-    ['the arbiter has not confirmed the lease yet', 'connecting', {}],
     ['it is pending', 'connecting', { isPending: true }],
     ['the arbiter is unreachable: timeout', 'failed', {}],
   ])('reports a lease that is withheld because %s as %s', (detail, state, fields) => {

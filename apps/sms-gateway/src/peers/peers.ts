@@ -19,9 +19,8 @@ const promisedIds = z.array(z.string());
 
 const NOT_FOUND = new Error('the gateway does not know the key');
 
-/** A gateway of release 0.3 reports no count, and cannot be asked. */
 const mayHaveOriginal = (status: PeerStatus, hasJournal: boolean): boolean =>
-  status.spooledCount !== undefined && (status.spooledCount > 0 || !status.hasJournal || !hasJournal);
+  status.spooledCount > 0 || !status.hasJournal || !hasJournal;
 
 /** This gateway's connections to the other gateways. */
 export class Peers {

@@ -14,10 +14,7 @@ const keyword = (order: number, word: string, action: SmsKeyword['action']): Sms
   action,
 });
 
-/**
- * An inbox without a country. Its fake journal responds to each verb with the entry in `answers`. Without `answers`,
- * the journal behaves as in release 0.2.
- */
+/** An inbox without a country. Its fake journal responds to each verb with the entry in `answers`. */
 function openInbox(
   keywords = [keyword(1, 'stop', { kind: 'opt-out', text: 'Done.' })],
   answers?: Readonly<Record<string, object>>,
@@ -30,7 +27,7 @@ function openInbox(
     return Promise.resolve(answers?.[verb] ?? {});
   };
   const inbox = new Inbox({
-    journal: { joinsParts: answers !== undefined, request: request as InboxOptions['journal']['request'] },
+    journal: { request: request as InboxOptions['journal']['request'] },
     store: {
       storeDelivery: ((delivery: Delivery) =>
         request(delivery.verb, delivery)) as InboxOptions['store']['storeDelivery'],
@@ -78,13 +75,6 @@ describe(Inbox.name, () => {
     expect(requests.at(-1)).toMatchObject({ message: { keywordId: 'keyword-4', tells: 'post', optOut: null } });
   });
 
-  it('replies once to a long text that a journal of release 0.2 stores part by part', async () => {
-    const { inbox, answered } = openInbox([keyword(1, '', { kind: 'answer', text: 'Thanks.' })]);
-    for (const number of [1, 2])
-      await inbox.receive('link', message('+447700900508', 'Hello', { reference: 1, total: 2, number }));
-    expect(answered).toHaveLength(1);
-  });
-
   it.each([
     [false, 1],
     [true, 0],
@@ -99,17 +89,6 @@ describe(Inbox.name, () => {
     const { inbox, answered } = openInbox(undefined, { receive: { isKnown: true } });
     await inbox.receive('link', message('+447700900508', 'STOP'));
     expect(answered).toHaveLength(1);
-  });
-
-  it('stores each part as a message in a 0.2 journal, with no keyword for later parts', async () => {
-    const { inbox, requests } = openInbox();
-    await inbox.receive('link', message('447700900508', 'At the bus ', { reference: 1, total: 2, number: 1 }));
-    await inbox.receive('link', message('447700900508', 'stop at nine', { reference: 1, total: 2, number: 2 }));
-    await inbox.storeOverdue();
-    expect(requests).toMatchObject([
-      { verb: 'receive', message: { text: 'At the bus [...]' } },
-      { verb: 'receive', message: { text: '[...]stop at nine', keywordId: null, optOut: null } },
-    ]);
   });
 
   it('sends no keyword reply to an alphanumeric sender or a number of an unknown country', async () => {

@@ -13,7 +13,7 @@ import type { MessageStore } from '../spool/message-store.js';
 import { joinText } from './join-text.js';
 
 export interface InboxOptions {
-  readonly journal: Pick<JournalClient, 'request' | 'joinsParts'>;
+  readonly journal: Pick<JournalClient, 'request'>;
   readonly store: Pick<MessageStore, 'storeDelivery'>;
   readonly dispatcher: Pick<Dispatcher, 'accept'>;
   readonly now: () => Pick<LoadedConfiguration, 'section'>;
@@ -38,20 +38,17 @@ export class Inbox {
 
   /** Resolves when the message, or this part of it, is durable. */
   async receive(linkId: string, message: IncomingMessage): Promise<void> {
-    const { journal } = this.options;
     const { reference, total, number } = message.part ?? { reference: 0, total: 1, number: 1 };
     const id = ulid();
     const envelope = this.readEnvelope(linkId, message);
     // No character needs more than two octets. Anything beyond the longest possible text would only fill the journal.
     const octets = Buffer.from(message.octets.subarray(0, 2 * Math.floor(LONGEST_SMS_TEXT / total)));
     const content = { dataCoding: message.dataCoding, octets: octets.toString('base64'), shifts: message.shifts };
-    if (total === 1 || !journal.joinsParts) {
-      // The journal of release 0.2 cannot store parts, so each part becomes its own message with the gaps marked.
-      const parts = Array.from({ length: total }, (_, index) => (index === number - 1 ? content : null));
+    if (total === 1) {
       // The message ID is new. If the journal already knows the ID, this same request was repeated, so no reply has
       // been sent yet and the reply is sent in any case.
-      const { answer } = await this.store({ id, envelope, parts });
-      if (number === 1) await this.sendAnswer(envelope, answer);
+      const { answer } = await this.store({ id, envelope, parts: [content] });
+      await this.sendAnswer(envelope, answer);
       return;
     }
     const answer = await this.options.store.storeDelivery({
@@ -64,7 +61,7 @@ export class Inbox {
   /** Stores the texts whose missing parts are overdue. May be called often, and never rejects. */
   async storeOverdue(): Promise<void> {
     const { journal, complaints } = this.options;
-    if (!journal.joinsParts || performance.now() < this.nextPollMs) return;
+    if (performance.now() < this.nextPollMs) return;
     this.nextPollMs = performance.now() + POLL_MS;
     try {
       const { messages } = await journal.request('take-overdue-texts', {});

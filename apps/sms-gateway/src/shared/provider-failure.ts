@@ -14,7 +14,7 @@ export function describeFailure(state: string, error: string | null): Explanatio
   };
 }
 
-/** Releases 0.2 and 0.3 send and store a provider's failure only as this sentence. */
+/** Releases 0.2 and 0.3 stored a provider's failure only as this sentence. */
 const RELEASED_REASON = /^the provider says ([^,]+)(?:, code (\w+))?/;
 
 /** Returns the failure that a provider's receipt reported, or null if there was none. */

@@ -46,9 +46,9 @@ export const arbiterSection = z.object({
   voters: z.array(voter).min(1).max(MOST_VOTERS),
   /** The voters that may bootstrap the arbiter. The list is empty once the arbiter has answered for the first time. */
   founders: z.array(voter).max(MOST_VOTERS),
-  /** Set if this arbiter replaces one whose data was lost. Its epochs begin above this number. Known since 0.4. */
+  /** Set if this arbiter replaces one whose data was lost. Its epochs begin above this number. */
   epochOffset: z.int().min(0).optional(),
-  /** etcd's election timeout, if it is longer than etcd's default of one second. Agents of release 0.2 ignore it. */
+  /** etcd's election timeout, if it is longer than etcd's default of one second. */
   electionSeconds: z.int().min(1).max(50).optional(),
   /** The certificates of removed nodes, which a voter must refuse. `count` only grows. Known since 0.5. */
   revocations: z.object({ count: z.int().min(0), listPem: z.string().max(1_000_000) }).optional(),
@@ -64,7 +64,7 @@ export const observedArbiter = z.object({
   /** Null if this node is not a voter. */
   voter: z.enum(['starting', 'follower', 'leader', 'failed']).nullable(),
   trouble: line(500).nullable(),
-  /** True if this node is a voter that has none of the arbiter's data. Agents before release 0.4 omit it. */
+  /** True if this node is a voter that has none of the arbiter's data. */
   isEmpty: z.boolean().optional(),
   /** Set, with the reason, while this node is the only one that votes. */
   aloneBy: z.enum(LONE_GROUNDS).optional(),

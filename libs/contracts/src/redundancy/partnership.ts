@@ -29,7 +29,7 @@ export const partnershipSection = z.object({
   fence: fenceDevice.nullable(),
   /** Whether the other voter has a fence device for this node. */
   canBeFenced: z.boolean(),
-  /** The router that breaks a tie, if the admin has chosen that. Agents of release 0.2 ignore it. */
+  /** The router that breaks a tie, if the admin has chosen that. */
   routerAddress: ip.optional(),
 });
 

@@ -32,7 +32,7 @@ export const roleCandidate = z.object({
   isInMaintenance: z.boolean().optional(),
 });
 
-/** The MAC with which an IPv4 address answers on every holder. Needs message version 4 on all candidates. */
+/** The MAC with which an IPv4 address answers on every holder. */
 const virtualMac = z
   .string()
   .regex(/^[\da-f]{2}(:[\da-f]{2}){5}$/)
@@ -64,7 +64,7 @@ export const writerRole = z.object({
   fallback: z.enum(FALLBACKS),
   /** How long the regular must be ready before an automatic failback. */
   stableSeconds: z.int().min(0).max(86_400),
-  /** The role whose holder should also hold this one. It replaces the fallback. Agents of release 0.2 ignore it. */
+  /** The role whose holder should also hold this one. It replaces the fallback. */
   staysWith: z.object({ roleId: id, name }).optional(),
   /** Until the lock expires, no other node may hold the role. */
   lock: z.object({ machineId: id, until: instant }).nullable(),
@@ -79,7 +79,7 @@ export const writerRolesSection = z.object({
   disabledUntil: instant.nullable(),
   /** Whether holders may keep their roles without the arbiter. Set only if no agent would ignore their reservations. */
   hasFailsafe: z.boolean().optional(),
-  /** The holder checks that its router delivers packets for a role's addresses. Agents before 0.4 ignore it. */
+  /** The holder checks that its router delivers packets for a role's addresses. */
   checksRouter: z.boolean().optional(),
   doubtfulAddresses,
 });
@@ -122,9 +122,9 @@ export const observedWriterRole = z.object({
   epoch: z.int().min(0),
   /** Why this node cannot take or serve the role now. Null if it is ready. */
   trouble: line(500).nullable(),
-  /** Set if the holder's trouble is that of the role's service, and not of its addresses or its term. Since 0.4. */
+  /** Set if the holder's trouble is that of the role's service, and not of its addresses or its term. */
   isServiceTrouble: z.boolean().optional(),
-  /** On the holder: why a planned move waits. On another node: what it must finish before it can serve. Since 0.4. */
+  /** On the holder: why a planned move waits. On another node: what it must finish before it can serve. */
   delay: line(500).optional(),
   /** Why the role is on its current holder. */
   reason: line(500),

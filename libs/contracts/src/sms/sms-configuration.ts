@@ -287,7 +287,7 @@ export const smsSection = z.object({
   gateways: z
     .array(z.object({ machineId: id, name, peer: z.object({ addresses: z.array(ip).max(16), port }).optional() }))
     .max(1000),
-  /** Absent if the journal is that of release 0.2, which cannot merge a spool. */
+  /** Absent in a configuration that release 0.2 stored. */
   spool: z.object({ mostMessages: z.int().min(1) }).optional(),
   /** The gateways that accept no new messages and close their binds, for example during maintenance. */
   draining: z.array(id).max(1000).optional(),

@@ -16,13 +16,6 @@ import {
 
 /** The journal's answer to a node that was removed. Such a node must not go on alone, as it would in an outage. */
 export const NOT_A_GATEWAY = 'this node is not an SMS gateway of the cluster';
-/** Why a link is withheld for a moment after it was granted. Every other reason is a failure. */
-export const LEASE_UNCONFIRMED = 'the arbiter has not confirmed the lease yet';
-
-// Release 0.3 has only these two sentences in place of the fields, in both directions, so their wording must stay.
-export const isExpulsion = (fault: z.infer<typeof journalFault>): boolean =>
-  fault.isExpelled ?? fault.message === NOT_A_GATEWAY;
-export const isLeasePending = (link: WithheldLink): boolean => link.isPending ?? link.reason === LEASE_UNCONFIRMED;
 
 const milliseconds = z.int().min(0);
 const epoch = z.int().min(1);
@@ -31,7 +24,10 @@ const call = z.int().min(1);
 
 /** A gateway's request to the journal. Each request is atomic, and can be repeated if its answer was lost. */
 export const journalRequest = z.discriminatedUnion('verb', [
-  /** The first request. `epoch` is that of the previous connection, if the gateway wants to resume it. */
+  /**
+   * The first request. `epoch` is that of the previous connection, if the gateway wants to resume it. Without
+   * `knowsOptions`, a journal of release 0.4 withholds the messages that have options.
+   */
   z.object({ verb: z.literal('open'), call, epoch: epoch.nullable(), knowsOptions: z.boolean().optional() }),
   z.object({ verb: z.literal('accept'), call, messages: z.array(acceptedMessage).min(1).max(BATCH) }),
   z.object({
@@ -123,7 +119,7 @@ export const journalAnswers = {
      * If the journal has not answered for this long, other gateways may have taken over this one's links and messages.
      */
     leaseMs: z.int().min(1),
-    /** Whether the journal supports `receive-part` and `take-overdue-texts`. The journal of release 0.2 does not. */
+    /** Always true. Without it, a gateway of release 0.4 stores each part of a text as a message of its own. */
     joinsParts: z.boolean().optional(),
   }),
   accept: z.object({
@@ -148,7 +144,7 @@ export const journalAnswers = {
   }),
   /** The indexes of the receipts that match no message, at least not yet. */
   receipts: z.object({ strange: z.array(z.int()) }),
-  /** `isKnown`: the journal already had this message. The journal of release 0.2 does not report it. */
+  /** `isKnown`: the journal already had this message. */
   receive: z.object({ isKnown: z.boolean().optional() }),
   merge: z.object({}),
   'merge-opt-outs': z.object({}),
@@ -205,7 +201,7 @@ export const journalAnswers = {
 const journalFault = z.object({
   code: z.enum(['epoch-closed', 'unavailable', 'invalid']),
   message: line(1000),
-  /** The node is not a gateway of the cluster. This is not a code, because earlier gateways refuse unknown codes. */
+  /** The node is not a gateway of the cluster. */
   isExpelled: z.boolean().optional(),
 });
 

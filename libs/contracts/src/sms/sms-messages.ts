@@ -52,7 +52,7 @@ const octet = z.int().min(0).max(255);
 /** How a text was changed, or why it may differ from what its sender wrote. */
 const warning = line(300);
 
-/** What a client has asked for beyond an ordinary text. Gateways of release 0.2 get no message with options. */
+/** What a client has asked for beyond an ordinary text. */
 const messageOptions = z
   .object({
     /** Set for binary data, and for a coding scheme of 3GPP TS 23.038 that says more than the alphabet, such as a class. */
@@ -139,18 +139,15 @@ export const messageStep = z.object({
   /** Set only if the message was routed in this step. */
   routeId: id.optional(),
   providerId: line(70).nullable(),
-  /**
-   * If a `sent` step has no `partIds`, a single receipt completes the message. A gateway of release 0.2 asks for only
-   * one receipt, and never sends this field.
-   */
+  /** If a `sent` step has no `partIds`, a single receipt completes the message. */
   partIds: partIds.optional(),
   reason,
   dueInMs: milliseconds,
 });
 
 /**
- * The state and error code in a provider's receipt for an undelivered message, or null if there are none. Releases 0.2
- * and 0.3 skip this field, so it is missing from whatever has passed through them.
+ * The state and error code in a provider's receipt for an undelivered message, or null if there are none. It is missing
+ * from what releases 0.2 and 0.3 stored.
  */
 const providerFailure = z.object({ state: line(300), code: line(300).nullable() }).nullish();
 
@@ -220,7 +217,6 @@ export const receivedMessage = z.object({
   to: line(20),
   text,
   warning: warning.optional(),
-  /** Gateways of release 0.2 send neither `fromKind` nor `toAsWritten`. */
   fromKind: receivedEnvelope.shape.fromKind.optional(),
   toAsWritten: receivedEnvelope.shape.toAsWritten.optional(),
   keywordId: id.nullable(),

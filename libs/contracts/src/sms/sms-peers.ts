@@ -15,8 +15,8 @@ const peerStatus = z.object({
   binds: z.array(z.object({ accountId: id, count: z.int() })),
   /** The opt-outs that the journal does not have yet. Opt-ins wait for it, because only it can put both in order. */
   optOuts: z.array(z.string()),
-  /** How many of its messages the journal does not have yet. Absent before release 0.4. */
-  spooledCount: z.int().optional(),
+  /** How many of its messages the journal does not have yet. */
+  spooledCount: z.int(),
 });
 
 export const peerRequest = z.discriminatedUnion('verb', [

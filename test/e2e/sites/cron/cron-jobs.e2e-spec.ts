@@ -89,7 +89,7 @@ beforeAll(async () => {
   cluster = await TestCluster.start({ redisTls: queueTls });
   ({ stores, manager, admin } = cluster);
   node = await HandMachine.join(manager, stores, 'node-1');
-  await setAgentVersion('0.3.0');
+  await setAgentVersion('0.4.0');
   const redis = await node.connect();
   await node.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') received = (payload as { state: MachineState }).state;
@@ -237,10 +237,10 @@ describe('a cron job', () => {
 
   it('says so if no app server can run it', async () => {
     const job = await createJob('shop', 'early');
-    await setAgentVersion('0.2.0');
+    await manager.query(`UPDATE machine SET state = 'quarantined'`);
     const [{ status }, refused] = [await readJob(job), await admin.post(`/cron-jobs/${job.id}/runs`, {})];
-    await setAgentVersion('0.3.0');
-    expect(status).toMatchObject({ nextRunAt: null, blockedBy: expect.stringContaining('release 0.3') as string });
+    await manager.query(`UPDATE machine SET state = 'member'`);
+    expect(status).toMatchObject({ nextRunAt: null, blockedBy: expect.stringContaining('role app-server') as string });
     expect(refused.status).toBe(409);
   });
 });

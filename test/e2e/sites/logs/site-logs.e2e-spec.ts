@@ -77,7 +77,7 @@ async function joinNode(name: string): Promise<Node> {
   await manager.query(`UPDATE machine SET addresses = '${addresses}', agent_port = ${port} WHERE name = '${name}'`);
 
   const redis = await machine.connect();
-  const report = (): Promise<void> => machine.report(redis, machine.machineReport({ agentVersion: '0.3.0' }));
+  const report = (): Promise<void> => machine.report(redis, machine.machineReport({ agentVersion: '0.4.0' }));
   reporters.push(setInterval(() => void report().catch(() => undefined), 1000));
   const logRequest = (user: string, path: string, atMs: number): Promise<void> =>
     appendFile(

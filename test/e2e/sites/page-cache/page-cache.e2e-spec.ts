@@ -9,7 +9,7 @@ import { type CommandOutcome, type DailyTraffic, KNOWN_SECTIONS } from '#libs/co
 import { run } from '../../../../apps/cli/src/run.js';
 import { Transactor } from '../../../../apps/manager/src/platform/database/transactor.js';
 import { storeTraffic } from '../../../../apps/manager/src/sites/logs/traffic-rows.js';
-import { type ApiClient, problemOf } from '../../harness/api-client.js';
+import type { ApiClient } from '../../harness/api-client.js';
 import { TestCluster } from '../../harness/cluster.js';
 import { readServedSite, restartsPhp } from '../../harness/documents.js';
 import { HandMachine } from '../../harness/hand-machine.js';
@@ -144,20 +144,6 @@ describe('the caches of a site', () => {
     });
     await cli('sites update shop --no-apache --wait');
     expect((await served()).usesPageCache).toBe(true);
-  });
-
-  it('name the app servers whose agent is too old, and do not pretend to restart PHP there', async () => {
-    onTestFinished(async () => {
-      one.agentVersion = two.agentVersion = '0.4.0';
-      await expect.poll(readStatus).toMatchObject({ state: 'on', reason: '' });
-    });
-    two.agentVersion = '0.3.0';
-    await expect.poll(readStatus).toMatchObject({ state: 'partial' });
-    expect((await readStatus()).reason).toContain('The agent on node-2 is older than release 0.4');
-    expect(await cli('sites restart-php shop --wait')).toMatch(/node-2 .* PHP is not restarted there/);
-    one.agentVersion = '0.3.0';
-    await expect.poll(readStatus).toMatchObject({ state: 'unused' });
-    expect(problemOf(await owner.post(`${path}/restart-php`, {})).code).toBe('conflict');
   });
 });
 

@@ -69,14 +69,14 @@ beforeAll(async () => {
   cluster = await TestCluster.start({ redisTls: queueTls });
   ({ stores, manager, admin } = cluster);
   node = await HandMachine.join(manager, stores, 'node-1');
-  await setAgentVersion('0.3.0');
+  await setAgentVersion('0.4.0');
   const redis = await node.connect();
   await node.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') received = (payload as { state: MachineState }).state;
     const result = type === 'addresses.ask' ? { answers: [] } : type === 'htaccess.examine' ? HTACCESS : null;
     await node.answer(redis, commandId, result === null ? {} : { result });
   });
-  report = (fields) => node.report(redis, node.machineReport({ agentVersion: '0.3.0', sections: SECTIONS, ...fields }));
+  report = (fields) => node.report(redis, node.machineReport({ agentVersion: '0.4.0', sections: SECTIONS, ...fields }));
   await cluster.setUp();
   await admin.post('/addresses', { spec: { address: '192.0.2.80' } });
   await admin.post('/stores', { name: 'main', spec: { kind: 'external', servers: ['10.77.0.40'], path: '/www' } });
@@ -143,14 +143,11 @@ describe('the PHP settings and limits of a site', () => {
     expect([answer.status, answer.text]).toEqual([400, expect.stringContaining(pointer)]);
   });
 
-  it('refuse a version or a document root that an app server cannot serve', async () => {
+  it('refuse a version that an app server cannot serve', async () => {
     await report({ php: PHP });
     await expect.poll(async () => (await readSite()).status.php.versions).toEqual(PHP.versions);
     expect((await patch({ phpSettings: { version: '8.4' } })).text).toContain('PHP 8.4 is not installed on node-1');
     expect((await patch({ phpSettings: { version: '7.4' } })).status).toBe(202);
-    await setAgentVersion('0.2.0');
-    expect((await patch({ documentRoot: 'web' })).text).toContain('release 0.3 or later on node-1');
-    await setAgentVersion('0.3.0');
   });
 
   it('let a grant change the settings, but not the limits', async () => {
@@ -188,11 +185,9 @@ describe('the PHP settings and limits of a site', () => {
 
   it('name the nodes that run sites without a sandbox', async () => {
     const readNodes = async () => (await readSite()).status.php.unsandboxedOn;
-    await report({ agentVersion: '0.3.0', php: PHP });
-    await expect.poll(readNodes).toEqual([{ node: 'node-1', reason: 'its agent is older than release 0.4' }]);
-    await report({ agentVersion: '0.4.0', php: { ...PHP, unsandboxedBecause: 'no namespaces' } });
+    await report({ php: { ...PHP, unsandboxedBecause: 'no namespaces' } });
     await expect.poll(readNodes).toEqual([{ node: 'node-1', reason: 'no namespaces' }]);
-    await report({ agentVersion: '0.4.0', php: { ...PHP, unsandboxedBecause: null } });
+    await report({ php: { ...PHP, unsandboxedBecause: null } });
     await expect.poll(readNodes).toEqual([]);
   });
 });
@@ -315,12 +310,12 @@ describe('app servers with different versions of PHP', () => {
     const second = await HandMachine.join(manager, stores, 'node-2');
     onTestFinished(() => second.leave());
     const redis = await second.connect();
-    await setAgentVersion('0.3.0');
+    await setAgentVersion('0.4.0');
     const alarmsWith = async (...versions: string[]): Promise<string[]> => {
       await report({ php: PHP });
       await second.report(
         redis,
-        second.machineReport({ agentVersion: '0.3.0', sections: SECTIONS, php: { ...PHP, versions } }),
+        second.machineReport({ agentVersion: '0.4.0', sections: SECTIONS, php: { ...PHP, versions } }),
       );
       await manager.app.get(PhpVersionWatch, { strict: false }).work();
       const { items } = (await admin.get('/alarms')).body as { items: Schemas['AlarmView'][] };

@@ -147,13 +147,6 @@ describe('a redirect', () => {
 describe('a protected directory', () => {
   const login = { path: '/staff/', user: 'ada', password: PASSWORD };
 
-  it('is refused while an app server would ignore it', async () => {
-    await setAgentVersion('0.3.0');
-    const answer = await customer.post('/protected-directories', { site: 'shop', name: 'staff', spec: login });
-    await setAgentVersion('0.4.0');
-    expectRefusal(answer, 'release 0.4 or later on node-1');
-  });
-
   it('reaches the app server as a hash, which no answer and no table contains', async () => {
     const created = await customer.post('/protected-directories', { site: 'shop', name: 'staff', spec: login });
     await expect.poll(() => served()?.protectedDirectories).toMatchObject([{ path: '/staff', user: 'ada' }]);
@@ -183,12 +176,5 @@ describe('a protected directory', () => {
     await expect.poll(() => served()?.requestSettings?.forbiddenPage).toBe('/403.html');
     await directorate(`apply -f ${file} --yes`);
     await expect.poll(() => served()).toEqual(before);
-  });
-
-  it('closes the site on an app server with an older agent that comes later', async () => {
-    await setAgentVersion('0.3.0');
-    await directorate('sites update blog --max-workers 4');
-    await expect.poll(() => served()?.state).toBe('suspended');
-    expect(served('blog')?.state).toBe('active');
   });
 });

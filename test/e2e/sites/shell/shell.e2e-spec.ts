@@ -126,7 +126,6 @@ describe('the shell of a site', () => {
     await allowShell(true);
     expect([received?.sections?.uploads?.hasShell, await listPorts()]).toEqual([true, [{ name: 'ssh-192-0-2-80' }]]);
     for (const [report, expected] of [
-      [{ agentVersion: '0.3.0' }, 'down: The agent on node-1 is too old for SSH: update it.'],
       [{ uploadServers: [{ protocol: 'ssh', fault: 'no sandbox' }] }, 'down: No SSH on node-1: no sandbox'],
       [{ uploadServers: [{ protocol: 'ssh', fault: null }] }, 'up: Every app server accepts logins.'],
     ] satisfies [Partial<MachineReport>, string][]) {

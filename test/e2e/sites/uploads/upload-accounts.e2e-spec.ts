@@ -83,7 +83,7 @@ beforeAll(async () => {
   cluster = await TestCluster.start({ redisTls: queueTls });
   ({ stores, manager, admin } = cluster);
   node = await HandMachine.join(manager, stores, 'node-1');
-  const facts = { agentVersion: '0.3.0', sections: [...KNOWN_SECTIONS] };
+  const facts = { agentVersion: '0.4.0', sections: [...KNOWN_SECTIONS] };
   const addresses = JSON.stringify([{ address: '192.0.2.11', prefixLength: 24 }]);
   await manager.query(`UPDATE machine SET facts = '${JSON.stringify(facts)}', addresses = '${addresses}'`);
   const redis = await node.connect();
@@ -178,7 +178,6 @@ describe('an upload account', () => {
     };
     const fault = 'ProFTPD is not installed';
     expect(await alarmsAfter({ uploadServers: [{ protocol: 'sftp', fault }] }, fault)).toContain(`on node-1: ${fault}`);
-    expect(await alarmsAfter({ sections: ['mounts', 'sites'] }, 'too old')).toBe('[]');
     expect(await alarmsAfter({ uploadServers: [{ protocol: 'sftp', fault: null }] }, 'accepts logins')).toBe('[]');
   });
 

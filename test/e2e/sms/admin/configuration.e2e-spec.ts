@@ -41,7 +41,7 @@ beforeAll(async () => {
     { id: SECOND, name: 'sms-2', role: 'sms', address: '10.77.0.52' },
     { id: OTHER, name: 'node-1', role: 'app-server', address: '10.77.0.21' },
   ]);
-  await cluster.database.rows(`UPDATE machine SET facts = '{"agentVersion":"0.2.0","sections":["sms"]}'`);
+  await cluster.database.rows(`UPDATE machine SET facts = '{"agentVersion":"0.4.0","sections":["sms"]}'`);
 });
 afterAll(() => cluster.stop());
 

@@ -25,7 +25,7 @@ export async function hearGateway(
 ): Promise<void> {
   const status: ObservedSmsGateway = {
     at: new Date().toISOString(),
-    version: '0.2.0',
+    version: '0.4.0',
     state: 'serving',
     detail: '',
     binds: [],

@@ -49,7 +49,7 @@ beforeAll(async () => {
     { id: SECOND, name: 'sms-2', role: 'sms', address: '10.77.0.52' },
   ]);
   await cluster.database.rows('UPDATE machine SET facts = $1', [
-    JSON.stringify({ agentVersion: '0.3.0', links: [], sections: KNOWN_SECTIONS }),
+    JSON.stringify({ agentVersion: '0.4.0', links: [], sections: KNOWN_SECTIONS }),
   ]);
   port = await freePort();
   await once(host.listen(port, '127.0.0.1'), 'listening');

@@ -60,8 +60,8 @@ function renderHealth(health: Schemas['HealthView'], summary: Schemas['HealthSum
   ].join('\n');
 }
 
-/** Returns one row for each problem of a part, or the part itself if it has none. Older managers list no problems. */
-function listRows(part: Part, { problems = [] }: Partial<Schemas['HealthView']>): Part[] {
+/** Returns one row for each problem of a part, or the part itself if it has none. */
+function listRows(part: Part, { problems }: Schemas['HealthView']): Part[] {
   const own = problems.filter((problem) => problem.part === part.name);
   return own.length === 0 ? [part] : own.map(({ state, reason }) => ({ name: part.name, state, reason }));
 }

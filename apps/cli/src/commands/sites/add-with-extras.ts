@@ -4,7 +4,7 @@ import { type NewSiteBody, planSiteWithExtras, type SiteExtras } from '#libs/kin
 import { controlledQuery, type ControlledOptions, idempotent, reportChange } from '../../change.js';
 import { UsageError } from '../../exit-codes.js';
 import type { Session } from '../../session.js';
-import { cacheChoiceOf, generatePassword, installWordpress, provideArchive } from './wordpress/wordpress.js';
+import { generatePassword, installWordpress, provideArchive } from './wordpress/wordpress.js';
 import { listPublicAddresses } from './site-addresses.js';
 
 export interface WordpressOptions {
@@ -56,7 +56,7 @@ export async function addSiteWithExtras(
     adminEmail,
     database: database.name,
     databasePassword: database.password,
-    ...cacheChoiceOf(options.pageCache),
+    usesPageCache: options.pageCache !== false,
   };
   try {
     await installWordpress(session, answer.object?.items[0]?.objectId ?? '', installation, options);

@@ -3,7 +3,7 @@ import { ApiProblem, type NamedObject, type Schemas } from '#libs/api-client';
 import { kindOf } from '#libs/kinds';
 import { KindRequests } from '../../kinds/kind-requests.js';
 import { megabytesText, sizeText } from '../../output/sizes.js';
-import { listAvailability, renderRows, type Row, withReason } from '../../output/summary.js';
+import { listAvailability, renderRows, type Row } from '../../output/summary.js';
 import type { Session } from '../../session.js';
 import { listPublicAddresses } from './site-addresses.js';
 
@@ -44,10 +44,7 @@ export async function showSite(session: Session, site: Site): Promise<void> {
 
 function listStates({ spec, status }: Site): Row[] {
   if (spec.state !== 'active') return [['State', spec.state]];
-  // An older manager sends no availability.
-  const { availability } = status as Partial<Site['status']>;
-  if (availability === undefined) return [['State', withReason(status.state, status.reason)]];
-  return [...listAvailability(availability), ['Detail', status.state === 'up' ? null : status.reason]];
+  return [...listAvailability(status.availability), ['Detail', status.state === 'up' ? null : status.reason]];
 }
 
 async function listBelongings(session: Session, site: string): Promise<Row[]> {
@@ -133,7 +130,7 @@ function listWarnings({ status: { nodes, php, forecast, pageCache } }: Site): st
     ...php.limitHits.map(({ node, limit, at }) => `${node}: the limit ${limit} was reached at ${at}`),
     ...php.unenforcedOn.map(({ node, reason }) => `${node} does not enforce the limits: ${reason}`),
     ...php.unsandboxedOn.map(({ node, reason }) => `${node} has no sandbox: ${reason}`),
-    ...(pageCache.state === 'partial' || pageCache.state === 'unused' ? [pageCache.reason] : []),
+    ...(pageCache.state === 'unused' ? [pageCache.reason] : []),
     ...(forecast === null ? [] : [forecast.text]),
   ];
 }

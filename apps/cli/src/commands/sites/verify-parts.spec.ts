@@ -33,7 +33,7 @@ const failedJob = (name: string, enabled: boolean) => ({
 });
 
 describe('sites verify', () => {
-  it.each([200, 404])('says nothing about parts that the site lacks, if the manager answers %i', async (status) => {
+  it.each([200, 403])('says nothing about parts that the site lacks, if the manager answers %i', async (status) => {
     expect(await verify({}, { status })).toEqual([]);
   });
 

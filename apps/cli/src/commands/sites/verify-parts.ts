@@ -41,13 +41,12 @@ function checkPair({ status: { state, reason, addresses = [] } }: { status: Part
 
 async function checkCertificate(site: Site, domain: string): Promise<Finding[]> {
   const { status } = site;
-  // Managers before release 0.3 have no automatic HTTPS.
-  const automatic = (status as Partial<Site['status']>).automaticHttps;
+  const automatic = status.automaticHttps;
   const findings: Finding[] = [];
-  if (automatic !== undefined && automatic.state !== 'off' && automatic.state !== 'secured')
+  if (automatic.state !== 'off' && automatic.state !== 'secured')
     findings.push({ text: `Automatic HTTPS: ${automatic.reason}`, isFault: automatic.state === 'failing' });
   if (status.certificate === null) return findings;
-  const secured = automatic?.names.find(({ isSecured }) => isSecured)?.name ?? domain;
+  const secured = automatic.names.find(({ isSecured }) => isSecured)?.name ?? domain;
   const visits = await Promise.all(
     listAllAddresses(site).map((virtualIp) => visitHttps({ virtualIp, domain: secured })),
   );
@@ -122,8 +121,8 @@ async function listOwned<View>(
   try {
     return (await listAll((query) => client.list({ ...query, site }), {})).items;
   } catch (error) {
-    // Managers before release 0.3 lack the routes, and a token may verify sites without being allowed to read them.
-    if (error instanceof ApiProblem && [403, 404].includes(error.status)) return [];
+    // A token may verify sites without being allowed to read them.
+    if (error instanceof ApiProblem && error.status === 403) return [];
     throw error;
   }
 }

@@ -66,9 +66,8 @@ export function addSmsStatus(sms: Command, sessionOf: SessionOf): void {
       const { body } = unwrap(await session.api.GET('/api/v1/sms/status'));
       const { queue, gateways, links } = body;
       const age = queue.oldestSeconds === null ? '' : `, the oldest waiting for ${queue.oldestSeconds} s`;
-      // A manager of release 0.2 does not report modems.
       const modems = links.flatMap(({ name, nodes }) =>
-        nodes.flatMap((node) => ('modems' in node ? node.modems : []).map((modem) => ({ ...modem, link: name }))),
+        nodes.flatMap((node) => node.modems.map((modem) => ({ ...modem, link: name }))),
       );
       const parts = [
         `Queue: ${queue.messages} messages${age}. In doubt: ${queue.uncertain}.`,

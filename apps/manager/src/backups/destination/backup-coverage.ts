@@ -11,7 +11,7 @@ import { StoreEntity } from '../../storage/model/store.entity.js';
 import { ManagerBackups } from '../manager/manager-backups.js';
 import type { BackupCoverageView, BackupDestinationView } from './backup-destination.dto.js';
 import { describeDestination } from './describe-destination.js';
-import { knowsDestination, mayHostData, readRepositories } from './repositories.js';
+import { mayHostData, readRepositories } from './repositories.js';
 
 /** A store or a database service. */
 export interface BackupSubject extends Pick<BackupCoverageView, 'kind' | 'name'> {
@@ -91,7 +91,6 @@ function warnOfNode(node: ReportingNode, isProven: boolean): string | null {
   // Without a report, the backups that the node has made are unknown too.
   if (report === null)
     return isProven ? null : `${name} sends no reports, so it is unknown whether it can make backups.`;
-  if (!knowsDestination(node)) return `${uncovered}, whose agent is older than release 0.4. Upgrade it.`;
   if (report.ownBackupPlace !== undefined)
     return `${uncovered}, which backs up to ${report.ownBackupPlace} with its own password. Remove DIRECTORATE_AGENT_BACKUP_TO there, and restart its agent.`;
   // A standby makes no backups, so it would meet a missing mount or a firewall only after a failover.
@@ -121,7 +120,7 @@ function describeSubject(
   const row = { kind, name, nodeName: node?.name ?? null, place: null, backedUpAt: null };
   if (isExternalStore) return { ...row, state: 'off', detail: 'Directorate does not back up external NFS servers.' };
   if (node === undefined) return { ...row, state: 'unknown', detail: 'No node reports that it serves this data.' };
-  const place = knowsDestination(node) ? (node.report?.ownBackupPlace ?? clusterPlace) : null;
+  const place = node.report?.ownBackupPlace ?? clusterPlace;
   const used = node.report?.backupDestination;
   const isOutdated = used !== undefined && (used.place !== place || used.markerId !== markerId);
   if (backup !== undefined && !isOutdated)

@@ -11,7 +11,6 @@ import { ManagerBackups } from '../manager/manager-backups.js';
 import { BackupCoverage, type BackupSubject } from './backup-coverage.js';
 import type { BackupDestinationView, RunBackups } from './backup-destination.dto.js';
 import { subjectOf } from './describe-destination.js';
-import { knowsDestination } from './repositories.js';
 
 const RUNNING = `SELECT 1 FROM command WHERE type = 'backup.run' AND finished_at IS NULL AND machine_id = ANY($1)`;
 
@@ -64,9 +63,12 @@ export class BackupRuns {
 
 /** A run that left something out would still end as a success, so it is refused. */
 function requireNode({ kind, name, node }: BackupSubject): ReportingNode {
-  if (node !== undefined && knowsDestination(node)) return node;
-  const reason = node === undefined ? 'no node serves it' : `the agent on ${node.name} is older than release 0.4`;
-  throw new DomainError('conflict', `The ${kind.replace('-', ' ')} ${name} cannot be backed up, because ${reason}.`, {
-    hint: 'To back up a single node, run "directorate-agent backup" there.',
-  });
+  if (node !== undefined) return node;
+  throw new DomainError(
+    'conflict',
+    `The ${kind.replace('-', ' ')} ${name} cannot be backed up, because no node serves it.`,
+    {
+      hint: 'To back up a single node, run "directorate-agent backup" there.',
+    },
+  );
 }

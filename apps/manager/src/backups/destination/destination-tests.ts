@@ -5,7 +5,7 @@ import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
 import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { Transactor } from '../../platform/database/transactor.js';
-import { canChangeCredentials, knowsDestination, mayHostData, readRepositories } from './repositories.js';
+import { canChangeCredentials, mayHostData, readRepositories } from './repositories.js';
 
 /** Longer than the node's own limit, so that the node's reason arrives. */
 const PATIENCE_MS = 200_000;
@@ -51,7 +51,7 @@ export class DestinationTests {
     const nodes = (await this.reports.readAll()).filter((node) => isManager(node) || mayHostData(node, all));
     const testers = selectTesters(nodes);
     const warnings = nodes.length === 0 ? [UNTESTED] : [];
-    const skipped = nodes.filter((node) => !knowsDestination(node)).map(explainSkip);
+    const skipped = nodes.filter((node) => node.report === null).map(explainSkip);
     if (nodes.length > 0 && testers.length === 0) throw new DomainError('conflict', skipped.join(' '));
     let { location, markerId } = candidate;
     for (const node of testers) {
@@ -93,10 +93,9 @@ const isManager = ({ roles }: ReportingNode): boolean => roles.includes('manager
 
 /** A node with a destination of its own need not reach the cluster's, so it tests only if no other node can. */
 function selectTesters(nodes: readonly ReportingNode[]): ReportingNode[] {
-  const able = nodes.filter(knowsDestination);
+  const able = nodes.filter(({ report }) => report !== null);
   const users = able.filter((node) => isManager(node) || node.report?.ownBackupPlace === undefined);
   return users.length > 0 ? users : able.slice(0, 1);
 }
 
-const explainSkip = ({ name, silence }: ReportingNode): string =>
-  `${name} could not test the destination. ${silence || 'Its agent is older than release 0.4.'}`;
+const explainSkip = ({ name, silence }: ReportingNode): string => `${name} could not test the destination. ${silence}`;

@@ -2,7 +2,7 @@ import type { EntityManager } from 'typeorm';
 import { messagesVersionOf } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { nodeIdsOf, readDatabaseServices } from '../../databases/model/database-service.entity.js';
-import { type ReportingNode, supportsSection } from '../../fleet/node-reports/reports.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import { readEntities } from '../../platform/database/prepared.js';
 import { hostNodeIdOf, livingReplica } from '../../storage/model/replica.js';
 import { StoreEntity } from '../../storage/model/store.entity.js';
@@ -31,8 +31,6 @@ export const mayHostData = (
   { id, roles }: { readonly id: string; readonly roles: readonly MachineRole[] },
   repositories: readonly Repository[],
 ): boolean => roles.includes('storage') || repositories.some(({ nodeIds }) => nodeIds.includes(id));
-
-export const knowsDestination = (node: ReportingNode): boolean => supportsSection(node, 'backupDestination');
 
 export const canChangeCredentials = ({ report }: ReportingNode): boolean =>
   messagesVersionOf(report?.agentVersion) >= 5;

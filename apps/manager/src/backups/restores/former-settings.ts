@@ -89,7 +89,7 @@ async function compareColumns(
   body: Record<string, unknown>,
   lines: string[],
 ): Promise<Partial<Columns>> {
-  const { tx, reports, actor, site } = comparison;
+  const { reports, actor, site } = comparison;
   const changed: Record<string, unknown> = {};
   for (const [name, { column, label }] of Object.entries(SETTINGS)) {
     // A revision of an earlier release lacks the later settings.
@@ -99,7 +99,7 @@ async function compareColumns(
     const describe = (value: unknown): string => (name === 'documentRoot' ? `html/${String(value)}` : show(value));
     lines.push(`Restore ${label}: ${describe(former)} instead of ${describe(present)}`);
   }
-  await assertServable({ tx, reports }, site, changed, '');
+  await assertServable(reports, site, changed, '');
 
   /** `check` throws if a former value is no longer possible or allowed. The present value then stays. */
   const compareGroup = async (
@@ -126,7 +126,7 @@ async function compareColumns(
   };
   await compareGroup('phpSettings', body['php_settings'], 'PHP setting', (phpSettings) => {
     assertNoSharedSettings(actor, site, { phpSettings });
-    return assertServable({ tx, reports }, site, { phpSettings }, '');
+    return assertServable(reports, site, { phpSettings }, '');
   });
   await compareGroup('requestSettings', body['request_settings'], 'request setting', (written) =>
     mergeRequestSettings(site.requestSettings, written, site.domains, ''),

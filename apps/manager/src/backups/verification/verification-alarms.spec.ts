@@ -7,7 +7,7 @@ const verification = { checkedAt: null, failure: null, damage: null, revision: n
 
 it.each([
   ['all is well', {}, now, [], []],
-  ['the agent is of release 0.3', { verification: undefined }, null, [], []],
+  ['the node reports no verification', { verification: undefined }, null, [], []],
   ['no check ever ran', {}, null, [], ['backup-unverified: Nothing has been read back for 4 days.']],
   ['a site is never reached', {}, now, [null], ['backup-unverified: Not verified for 30 days: shop.']],
   ['a test restore failed', {}, now, ['No space.'], ['backup-unverified: Not verified: shop. No space.']],

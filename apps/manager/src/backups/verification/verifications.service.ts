@@ -84,6 +84,6 @@ export class BackupVerifications {
 function requireNode(subject: BackupSubject): ReportingNode {
   const { node, backup } = subject;
   if (node !== undefined && backup?.verification !== undefined) return node;
-  const reason = node === undefined ? 'No node serves it.' : `The agent on ${node.name} is older than release 0.4.`;
+  const reason = node === undefined ? 'No node serves it.' : `${node.name} has no backup destination.`;
   throw new DomainError('conflict', `The backups of the ${titleOf(subject)} cannot be verified. ${reason}`);
 }

@@ -53,13 +53,13 @@ function nodeFaults(
   const isRival = (other: Spec): boolean =>
     other.external === null && nodeIdsOf(other).includes(machine.id) && Math.abs(other.port - spec.port) < 2;
   const rival = spec.external === null ? otherServices.find((other) => isRival(other.spec)) : undefined;
-  const isTooOld = machine.sections?.includes('databaseServers') !== true;
+  const isJoining = machine.sections?.includes('databaseServers') !== true;
   return [
     ...faultIf(
-      isTooOld,
+      isJoining,
       field,
-      `names ${machine.name}, whose agent is too old`,
-      `Update directorate-agent on ${machine.name}.`,
+      `names ${machine.name}, which has not finished joining`,
+      'Send the request again after the node has joined.',
     ),
     ...faultIf(
       rival !== undefined,

@@ -1,13 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { ulid } from 'ulid';
-import { GUARDED_IMPORTS_SINCE, importUserOf, messagesVersionOf } from '#libs/contracts';
+import { importUserOf } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { ChangeResult } from '../../changes/changes.service.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
 import { assertSiteIsIdle, openImports } from '../../site-imports/model/open-imports.js';
-import { type ReportingNode, Reports, supportsSection } from '../../fleet/node-reports/reports.js';
+import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { SitesService } from '../../sites/core/sites.service.js';
 import { StoreEntity } from '../../storage/model/store.entity.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -64,7 +64,7 @@ export class SiteDumps {
         await assertDatabaseIsIdle(tx, database);
         const store = await tx.findOneByOrFail(StoreEntity, { id: site.storeId });
         const node = await chooseAppServer(tx, nodes, store.id);
-        const guard = file === null ? null : await planGuard(tx, database, writer, node);
+        const guard = file === null ? null : await planGuard(tx, database, writer);
         const transfer = describeTransfer(actor, site.name, database, file);
         const { subject, title } = transfer;
         const operation = await this.operations.create(tx, transfer);
@@ -103,16 +103,13 @@ export class SiteDumps {
   }
 }
 
-/** The database's node undoes a failed import. Returns null if one of the two agents is too old for that. */
+/** The database's node undoes a failed import. */
 async function planGuard(
   tx: EntityManager,
   { id, name, siteId }: Database,
   writer: ReportingNode | undefined,
-  appServer: ReportingNode,
-): Promise<{ readonly id: string; readonly importUser: string; readonly node: ReportingNode } | null> {
+): Promise<{ readonly id: string; readonly importUser: string; readonly node: ReportingNode }> {
   if (writer === undefined) throw new DomainError('node-unreachable', `No node serves the database ${name}.`);
-  if ([writer, appServer].some(({ report }) => messagesVersionOf(report?.agentVersion) < GUARDED_IMPORTS_SINCE))
-    return null;
   const claim = (await readClaims(tx, 'database', [siteId])).find(({ objectId }) => objectId === id);
   if (claim === undefined) throw new DomainError('conflict', `The data of the database ${name} was purged.`);
   // A node runs only a few commands at once, and must keep some capacity for its configuration.
@@ -145,9 +142,7 @@ async function chooseAppServer(
   storeId: string,
 ): Promise<ReportingNode> {
   const able = nodes.filter(
-    (node) =>
-      supportsSection(node, 'databaseSockets') &&
-      node.report?.mounts?.some(({ id, state }) => id === storeId && state === 'mounted') === true,
+    (node) => node.report?.mounts?.some(({ id, state }) => id === storeId && state === 'mounted') === true,
   );
   if (able.length === 0) throw new DomainError('node-unreachable', "No app server can access the site's files now.");
   const open = await openImports(tx);

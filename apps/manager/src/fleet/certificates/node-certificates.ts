@@ -25,15 +25,12 @@ export class NodeCertificates {
     const notAfter = report?.certificate?.expiresAt ?? certificateExpiresAt?.toISOString();
     if (notAfter === undefined) return [];
     const notBefore = new Date(Date.parse(notAfter) - NODE_DAYS * DAY_MS).toISOString();
-    const isAble = report?.certificate !== undefined;
     return [
       {
         subject: { type: 'node', id, name },
-        what: isAble ? `The certificate of ${name}` : `The agent of ${name} cannot renew its certificate, which`,
+        what: `The certificate of ${name}`,
         life: { notBefore, notAfter },
-        hint: isAble
-          ? `The agent renews the certificate as soon as it can reach the manager. Run "directorate-agent status" on ${name} to see why it cannot.`
-          : `Update the agent on ${name}; newer agents renew the certificate automatically. After it expires, directors can no longer read the node's load.`,
+        hint: `The agent renews the certificate as soon as it can reach the manager. Run "directorate-agent status" on ${name} to see why it cannot.`,
       },
     ];
   }

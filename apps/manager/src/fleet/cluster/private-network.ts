@@ -5,9 +5,6 @@ interface Addressed {
   readonly addresses: readonly { readonly address: string; readonly prefixLength: number }[];
 }
 
-/** The first message version whose agents prepare their private interface for balanced requests and connection sync. */
-export const PRIVATE_BALANCING_SINCE = 3;
-
 /** Returns an address of the private network: that of the overlay, or else the quorum IP. Undefined with one network. */
 export const privateIpOf = ({ topology, quorumIp, overlay }: ClusterRecord): string | undefined =>
   overlay?.ipv4 ?? (topology === 'two-nic' ? (quorumIp ?? undefined) : undefined);

@@ -1,10 +1,10 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { type CommandOutcome, type CommandType, hasSecretResult, UNKNOWN_BASE } from '#libs/contracts';
+import { type CommandOutcome, type CommandType, hasSecretResult } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import type { OperationFailure } from '../../records/operations/operation.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
-import { type Command, lineOf, pointedRevision } from './command.js';
+import { type Command, lineOf } from './command.js';
 import { endingOf, failureOf, isResent } from './command-ending.js';
 import { CommandOutbox } from './command-outbox.js';
 import { CommandRepository } from './command.repository.js';
@@ -124,11 +124,6 @@ export class CommandAnswers {
       await this.resend(tx, command, outcome);
       return true;
     }
-    if (await this.isRefusalOfEdits(tx, command, outcome)) {
-      const error = { code: UNKNOWN_BASE, message: outcome.error?.message ?? '' };
-      await this.resend(tx, command, { ...outcome, error });
-      return true;
-    }
     await this.conclude(tx, command, outcome);
     for (const id of await this.superseded.waitingFor(tx, command.id)) {
       const older = await this.commands.lock(tx, id);
@@ -175,16 +170,6 @@ export class CommandAnswers {
       else await this.cancel(tx, follower, 'Not started, because an earlier step failed.');
     }
     await this.endOperation(tx, operationId);
-  }
-
-  /** An agent that was downgraded to release 0.2 since its last answer refuses edits as invalid input. */
-  private async isRefusalOfEdits(
-    tx: EntityManager,
-    command: Command,
-    { outcome, error }: CommandOutcome,
-  ): Promise<boolean> {
-    if (outcome !== 'refused' || error?.code !== 'invalid-input' || pointedRevision(command) === null) return false;
-    return Object.keys(await this.commands.heldLists(command.machineId, tx)).length > 0;
   }
 
   /**

@@ -1,6 +1,5 @@
 import { Injectable } from '@nestjs/common';
 import type { CommandPayload } from '#libs/contracts';
-import { asSent } from '../stored-documents/as-sent.js';
 import { asEdits, listHashesOf } from '../stored-documents/shared-list.js';
 import { StoredDocuments } from '../stored-documents/stored-documents.js';
 import { type Command, pointedRevision } from './command.js';
@@ -19,7 +18,10 @@ export class CommandPayloads {
     const revision = pointedRevision(command);
     if (revision === null) return command.payload as object;
     const document = await this.documents.find(command.machineId, revision);
-    return document === null ? null : { state: asSent(document) };
+    if (document === null) return null;
+    // Only the manager needs to know which sections a node lacks.
+    const { leftOut: _leftOut, ...state } = document;
+    return { state };
   }
 
   /** Like `readWhole`, but leaves out the entries of shared lists that the node has said it holds. */

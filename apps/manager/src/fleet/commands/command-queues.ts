@@ -35,8 +35,7 @@ export class CommandQueues implements OnApplicationShutdown {
         jobId: envelope.commandId,
         removeOnComplete: true,
         removeOnFail: true,
-        // The operation ID is sent outside the envelope, because agents of release 0.1 reject envelopes with unknown
-        // fields.
+        // Agents read the operation ID from here, and name it in their logs.
         telemetry: { metadata: operationId },
       });
     });

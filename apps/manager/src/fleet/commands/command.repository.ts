@@ -11,6 +11,7 @@ import type { CommandsQuery } from './commands-query.dto.js';
 import { CommandEntity } from './command.entity.js';
 import { retryDelayMs } from './retry-schedule.js';
 import { IN_LOCK_ORDER } from './command-locks.js';
+import { HAS_UNSUPPORTED_AGENT } from '../machines/unsupported-agents.js';
 
 const LIST: ListRules<CommandEntity> = {
   entity: CommandEntity,
@@ -42,8 +43,8 @@ export class CommandRepository {
   }
 
   /**
-   * Claims the due commands, oldest first, and schedules their retries. Skips nodes that are joining or quarantined,
-   * and claims nothing if this manager's epoch is no longer current.
+   * Claims the due commands, oldest first, and schedules their retries. Skips nodes that are joining or quarantined
+   * or have an unsupported agent, and claims nothing if this manager's epoch is no longer current.
    */
   claim(epoch: number): Promise<Command[]> {
     return this.transactor.run(async (tx) => {
@@ -52,6 +53,7 @@ export class CommandRepository {
         tx,
         `SELECT command.id, command.attempts FROM command JOIN machine ON machine.id = command.machine_id
          WHERE command.state IN ('pending', 'sent') AND next_attempt_at <= $1 AND machine.state IN ('member', 'leaving')
+           AND NOT (${HAS_UNSUPPORTED_AGENT})
            AND waits_for IS NULL AND EXISTS (SELECT FROM cluster WHERE epoch = $3)
          ORDER BY command.id LIMIT $2 FOR UPDATE OF command SKIP LOCKED`,
         [now, BATCH, epoch],
@@ -141,7 +143,7 @@ export class CommandRepository {
     return tx.find(CommandEntity, { where: { operationId }, order: { id: 'ASC' } });
   }
 
-  /** Returns the shared lists that a node named in its latest answer to a document. Agents before 0.3 name none. */
+  /** Returns the shared lists that a node named in its latest answer to a document. */
   async heldLists(machineId: string, manager: EntityManager = this.transactor.reader): Promise<ListHashes> {
     const [row] = await preparedRows<{ held: unknown }>(
       manager,

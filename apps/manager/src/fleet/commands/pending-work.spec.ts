@@ -15,6 +15,6 @@ it("names what was pending at each node's last document", () => {
   expect(describePendingWork(answers)).toBe('node-2: nginx is still starting.');
 });
 
-it('finds nothing in the results of earlier agents', () => {
+it('finds nothing in results that name no pending work', () => {
   expect(describePendingWork([answer('node-1', 1, { revision: 1 }), answer('node-2', 1, null)])).toBeNull();
 });

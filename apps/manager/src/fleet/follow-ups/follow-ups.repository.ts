@@ -10,7 +10,6 @@ export interface Answered {
   readonly newest: number;
   /** The revisions that the node applied successfully. */
   readonly done: readonly number[];
-  readonly tried: number;
 }
 
 @Injectable()
@@ -19,12 +18,11 @@ export class FollowUpsRepository {
   answered(tx: EntityManager, machineIds: readonly string[], since: string): Promise<Answered[]> {
     return rowsOf(
       tx,
-      `SELECT m.id AS "machineId", m.name, coalesce(s.newest, 0) AS newest, coalesce(c.done, '{}') AS done,
-         coalesce(c.tried, 0) AS tried
+      `SELECT m.id AS "machineId", m.name, coalesce(s.newest, 0) AS newest, coalesce(c.done, '{}') AS done
        FROM machine m
        LEFT JOIN LATERAL (SELECT max(revision) AS newest FROM machine_state WHERE machine_id = m.id) s ON true
        LEFT JOIN LATERAL (
-         SELECT max(state_revision) AS tried, array_agg(state_revision) FILTER (WHERE outcome->>'outcome' = 'succeeded') AS done
+         SELECT array_agg(state_revision) FILTER (WHERE outcome->>'outcome' = 'succeeded') AS done
          FROM command WHERE machine_id = m.id AND id > $2 AND type = 'machine-state.apply' AND outcome IS NOT NULL) c ON true
        WHERE m.id = ANY ($1) AND m.state IN ('member', 'quarantined')`,
       [machineIds, since],

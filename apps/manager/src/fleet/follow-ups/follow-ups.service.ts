@@ -181,10 +181,10 @@ export class FollowUps extends BackgroundLoop {
     const now = this.clock.now();
     const rows = await this.repository.answered(tx, machineIds, since);
     return new Map(
-      rows.map(({ machineId, newest, done, tried }) => {
+      rows.map(({ machineId, newest, done }) => {
         const seen = this.store.getLatest(machineId);
         const report = seen?.report ?? null;
-        return [machineId, { newest, done: new Set(done), tried, report, isFresh: isFresh(seen, now) }];
+        return [machineId, { newest, done: new Set(done), report, isFresh: isFresh(seen, now) }];
       }),
     );
   }

@@ -15,7 +15,6 @@ const said = (
   const whole = { appliedRevision: 0, failures: [], addresses: onLoopback ? [address] : [], ...report };
   return {
     done: new Set<number>(),
-    tried: 0,
     newest: 9,
     isFresh: true,
     report: report === null ? null : (whole as unknown as MachineReport),
@@ -55,15 +54,6 @@ describe(hasDone.name, () => {
 });
 
 describe(isFinished.name, () => {
-  it('treats a node as ready once it has tried the revision and only an unrelated step failed', () => {
-    expect(isDone(change('arriving'), said({ tried: 5 }, { failures }, true))).toBe(true);
-    expect(isDone(change('arriving'), said({ tried: 4 }, { failures }, true))).toBe(false);
-    expect(isDone(change('arriving'), said({ tried: 5 }, { failures }))).toBe(false);
-    expect(isDone(change('arriving'), said({ tried: 5, isFresh: false }, { failures }, true))).toBe(false);
-    const silenced = [{ subject: 'sysctl net.ipv4.conf.all.arp_ignore=1', message: 'denied' }];
-    expect(isDone(change('arriving'), said({ tried: 5 }, { failures: silenced }, true))).toBe(false);
-  });
-
   it('releases a node once every director confirms that it sends no more traffic there', () => {
     const departing = change('departing', { directors: { one: 5, two: 7 } });
     const words = (two: number) => (id: string) => said({ done: new Set([id === 'one' ? 5 : two]) });

@@ -6,8 +6,6 @@ import type { PreparationChange } from '../machine-documents/order/preparation-c
 export interface MachineProgress {
   /** The revisions whose changes the node has confirmed as fully applied. */
   readonly done: ReadonlySet<number>;
-  /** The newest revision that the node answered, successfully or not. 0 if there is none. */
-  readonly tried: number;
   /** The newest revision that exists for the node. 0 if there is none. */
   readonly newest: number;
   /** The node's last report, however old. Null if it has never reported. */
@@ -59,19 +57,5 @@ export function isFinished(
   const progress = progressOf(machineId);
   if (progress === null) return false;
   if (phase === 'failed') return progress.isFresh && !hasLost(progress, preparation);
-  return (
-    hasDone(progress, revision, { part: 'network', concern: concernOf(preparation) }) ||
-    (progress.tried >= revision && isInPlace(progress, preparation))
-  );
-}
-
-/**
- * Whether an older agent has the virtual IP in place, judging by the addresses that it reports. Agents of release 0.1
- * or 0.2.0 do not confirm a revision if any step has failed, even if the virtual IP was set up.
- */
-function isInPlace({ report, isFresh }: MachineProgress, preparation: RealServerPreparation): boolean {
-  if (!isFresh || report === null || report.applied !== undefined) return false;
-  if (preparation.method !== 'direct-routing') return false;
-  const isThere = report.addresses.some(({ address, managed }) => managed && address === preparation.virtualIp);
-  return isThere && !report.failures.some(({ subject }) => subject.startsWith('sysctl '));
+  return hasDone(progress, revision, { part: 'network', concern: concernOf(preparation) });
 }

@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { MESSAGES_VERSION, machineState, poolPolicy, serviceHealth, type DirectorRealServer } from '#libs/contracts';
 import type { ForwardingMethod } from '#libs/domain';
 import type { ClusterView, ViewedMachine, ViewedVirtualService } from './cluster-view.js';
-import { asSent } from '../stored-documents/as-sent.js';
 import { buildMachineState, isSameDesire } from './machine-document.js';
 import { HEALTH_PATH } from '#libs/sites';
 
@@ -14,7 +13,7 @@ const machine = (tail: string, change: Partial<ViewedMachine> = {}): ViewedMachi
   roles: ['app-server'],
   addresses: [{ address: `10.0.0.${tail.charCodeAt(0)}`, prefixLength: 24 }],
   agentPort: 7480,
-  messages: 1,
+  messages: 4,
   isInMaintenance: false,
   ...change,
 });
@@ -85,20 +84,6 @@ describe(buildMachineState.name, () => {
     ]);
     expect(state.director?.virtualServices).toHaveLength(1);
     expect(buildMachineState(nodeA, seen, 1)).toMatchObject({ director: null, addresses: [] });
-  });
-
-  it('omits check settings that an older director cannot read, without failing any server', () => {
-    const web = service([server(nodeA, 'direct-routing')]);
-    const health = serviceHealth.parse({
-      checks: [{ kind: 'http', expect: 'Welcome', redirects: 7, statuses: [{ from: 200, to: 299 }] }],
-    });
-    const checkOf = (messages: number): object | undefined => {
-      const seen = view({ virtualServices: [{ ...web, health }] });
-      return buildMachineState({ ...director, messages }, seen, 1).director?.virtualServices[0]?.health.checks[0];
-    };
-    expect(checkOf(2)).toEqual(health.checks[0]);
-    expect(checkOf(1)).toMatchObject({ expect: null, statuses: [{ from: 200, to: 399 }] });
-    expect(checkOf(1)).not.toHaveProperty('redirects');
   });
 
   it('lists for directors the foreign services that the cluster adopts', () => {
@@ -258,20 +243,15 @@ describe(buildMachineState.name, () => {
     expect(modesOf(sites, drained)).toEqual(['graceful', 'graceful']);
   });
 
-  it('lists the messages that the manager reads only for an agent that supports the field', () => {
-    expect(buildMachineState(nodeA, view(), 1)).not.toHaveProperty('messages');
-    expect(buildMachineState({ ...nodeA, messages: 2 }, view(), 1).messages).toBe(MESSAGES_VERSION);
+  it('lists the messages that the manager reads ', () => {
+    expect(buildMachineState(nodeA, view(), 1).messages).toBe(MESSAGES_VERSION);
   });
 
   it('sends an agent only the sections that it supports', () => {
     const seen = view({ sections: new Map([[nodeA.id, { walls: { rules: 2 } }]]) });
-    const reader = { ...nodeA, messages: 2, sections: ['walls'] };
+    const reader = { ...nodeA, sections: ['walls'] };
     expect(buildMachineState(reader, seen, 1)).toMatchObject({ sections: { walls: { rules: 2 } } });
-    for (const machine of [nodeA, { ...nodeA, messages: 2 }]) {
-      const kept = buildMachineState(machine, seen, 1);
-      expect(kept.leftOut).toEqual(['walls']);
-      expect(asSent(kept)).toEqual(buildMachineState(machine, view(), 1));
-    }
+    expect(buildMachineState(nodeA, seen, 1)).toEqual({ ...buildMachineState(nodeA, view(), 1), leftOut: ['walls'] });
   });
 
   it('omits a disabled service from the table, but keeps its nodes prepared', () => {
@@ -298,12 +278,6 @@ describe('two directors', () => {
     const both = view({ machines: [first, second], virtualServices });
     expect(buildMachineState(first, both, 1).servingDirectors).toEqual({ own: ['10.0.0.65'], others: [] });
     expect(buildMachineState(second, both, 1).servingDirectors).toEqual({ own: [], others: ['10.0.0.65'] });
-  });
-
-  it('keep the precautions of release 0.3 while one of them has it', () => {
-    const mixed = view({ machines: [first, { ...second, messages: 3 }], virtualServices });
-    const { servingDirectors, hasDirectorBefore4 } = buildMachineState(first, mixed, 1);
-    expect([servingDirectors, hasDirectorBefore4]).toEqual([undefined, true]);
   });
 
   it('both accept the packets of an address that a provider routes', () => {

@@ -3,14 +3,11 @@ import {
   MESSAGES_VERSION,
   type DirectorRealServer,
   type DirectorVirtualService,
-  type HealthCheckSpec,
   type MachineAddress,
   type MachineState,
-  type ServiceHealth,
-  rolesForAgent,
 } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
-import { hasBothNetworks, PRIVATE_BALANCING_SINCE } from '../cluster/private-network.js';
+import { hasBothNetworks } from '../cluster/private-network.js';
 import { withListReferences } from '../stored-documents/shared-list.js';
 import { settingsOf } from './settings-layers.js';
 import { activeDirectorOfAddress } from './active-director.js';
@@ -41,7 +38,7 @@ function addressesOf(machine: ViewedMachine, view: ClusterView): MachineAddress[
       purpose,
       announce: true,
       ...(view.adoptions.addresses.includes(address) && purpose === 'virtual-ip' ? { adopted: true } : {}),
-      ...(machine.messages >= 2 && purpose === 'virtual-ip' && unasked.has(address) ? { askFirst: true } : {}),
+      ...(purpose === 'virtual-ip' && unasked.has(address) ? { askFirst: true } : {}),
     });
   };
   return [...virtualIps.map(carried('virtual-ip')), ...quorumIp.map(carried('quorum-ip'))];
@@ -53,51 +50,22 @@ function directedServices(director: ViewedMachine, view: ClusterView): DirectorV
     ({ isEnabled, directorIds }) => isEnabled && (directorIds === null || directorIds.includes(director.id)),
   );
   const inMaintenance = new Set(view.machines.filter(({ isInMaintenance }) => isInMaintenance).map(({ id }) => id));
-  return withMaintenanceDrains(own, inMaintenance)
-    // Omit services that need packet marking if the director's agent is too old for that. Such an agent could not
-    // balance these services, and would reject the whole document because of them.
-    .filter(({ packets }) => packets === undefined || director.messages >= 2)
-    .map(({ id, name, key, packets, config, health, pool, realServers, awaited }) => ({
+  return withMaintenanceDrains(own, inMaintenance).map(
+    ({ id, name, key, packets, config, health, pool, realServers, awaited }) => ({
       id,
       name,
       key,
       ...(packets === undefined ? {} : { packets }),
       config,
-      ...readableChecks(director, { health, pool }),
+      health,
+      pool,
       ...(awaited === undefined ? {} : { awaited }),
       realServers: realServers.map((server) => {
         const node = server.nodeId === null ? undefined : nodes.get(server.nodeId);
-        const { checkPath, ...asBefore } = server;
-        const isPathKnown = checkPath !== undefined && director.messages >= 2;
-        return {
-          ...asBefore,
-          ...(isPathKnown ? { checkPath } : {}),
-          agent: node === undefined ? null : agentOf(node, server.address),
-        };
+        return { ...server, agent: node === undefined ? null : agentOf(node, server.address) };
       }),
-    }));
-}
-
-type Checked = Pick<DirectorVirtualService, 'health' | 'pool'>;
-
-/**
- * Adapts health checks for older agents, which cannot follow redirects. Their checks accept a redirect as healthy
- * without checking the target page.
- */
-function readableChecks(director: ViewedMachine, { health, pool }: Checked): Checked {
-  if (director.messages >= 2) return { health, pool };
-  const readable = (of: ServiceHealth): ServiceHealth => ({ ...of, checks: of.checks.map(withoutRedirects) });
-  const sorryServers = pool.sorryServers.map((server) => ({
-    ...server,
-    health: server.health === null ? null : readable(server.health),
-  }));
-  return { health: readable(health), pool: { ...pool, sorryServers } };
-}
-
-function withoutRedirects(check: HealthCheckSpec): HealthCheckSpec {
-  if ((check.kind !== 'http' && check.kind !== 'https') || check.redirects === undefined) return check;
-  const { redirects: _redirects, ...known } = check;
-  return { ...known, expect: null, inverse: false, statuses: [{ from: 200, to: 399 }] };
+    }),
+  );
 }
 
 /**
@@ -110,15 +78,7 @@ function agentOf({ id, addresses, agentPort }: ViewedMachine, served: string): D
 }
 
 function privateNetworkOf(machine: ViewedMachine, { privateIp }: ClusterView): Pick<MachineState, 'privateIp'> {
-  if (privateIp === undefined || machine.messages < PRIVATE_BALANCING_SINCE) return {};
-  return hasBothNetworks(machine, privateIp) ? { privateIp } : {};
-}
-
-function oldDirectorsFor(machine: ViewedMachine, { machines }: ClusterView): Pick<MachineState, 'hasDirectorBefore4'> {
-  if (machine.messages < 4 || !machine.roles.includes('app-server')) return {};
-  return machines.some(({ roles, messages }) => roles.includes('director') && messages < 4)
-    ? { hasDirectorBefore4: true }
-    : {};
+  return privateIp !== undefined && hasBothNetworks(machine, privateIp) ? { privateIp } : {};
 }
 
 const preparationsFor = ({ id }: ViewedMachine, view: ClusterView): MachineState['realServer'] =>
@@ -136,14 +96,14 @@ export function buildMachineState(
 ): MachineState {
   const document: MachineState = {
     version: 1,
-    ...(machine.messages >= 2 ? { messages: MESSAGES_VERSION } : {}),
+    messages: MESSAGES_VERSION,
     ...(machine.messages >= 5 && machine.agentVersion !== undefined ? { agentVersion: machine.agentVersion } : {}),
     clusterId: view.clusterId,
     machineId: machine.id,
     name: machine.name,
     revision,
     epoch: view.epoch,
-    roles: rolesForAgent(machine.roles),
+    roles: [...machine.roles],
     addresses: addressesOf(machine, view),
     director: machine.roles.includes('director')
       ? {
@@ -153,7 +113,6 @@ export function buildMachineState(
         }
       : null,
     realServer,
-    ...oldDirectorsFor(machine, view),
     ...servingDirectorsFor(machine, view),
     ...privateNetworkOf(machine, view),
     services: [],

@@ -3,14 +3,10 @@ import { canonicalAddress } from '#libs/domain';
 import type { ClusterView, ViewedMachine } from './cluster-view.js';
 import { Preparations } from './real-server-preparations.js';
 
-/** The first message version whose directors identify the packets that they forward to each other. */
-const LOOP_GUARD_SINCE = 4;
-
 /** Lists for a director the addresses at which it and the other directors receive packets as real servers. */
 export function servingDirectorsFor({ id }: ViewedMachine, view: ClusterView): Pick<MachineState, 'servingDirectors'> {
   const directors = view.machines.filter(({ roles }) => roles.includes('director'));
   if (directors.length < 2 || !directors.some((director) => director.id === id)) return {};
-  if (directors.some(({ messages }) => messages < LOOP_GUARD_SINCE)) return {};
   const preparations = new Preparations(view);
   const [own, others] = [new Set<string>(), new Set<string>()];
   for (const { machine, address, method } of view.virtualServices.flatMap((one) => preparations.listTargets(one))) {

@@ -1,14 +1,8 @@
 import { Injectable } from '@nestjs/common';
-import { messagesVersionOf } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
 import { isInOverlay } from '#libs/net';
 import { rowsOf } from '../../platform/database/rows-of.js';
-import {
-  findPrivateAddress,
-  isOnPrivateNetwork,
-  PRIVATE_BALANCING_SINCE,
-  privateIpOf,
-} from '../cluster/private-network.js';
+import { findPrivateAddress, isOnPrivateNetwork, privateIpOf } from '../cluster/private-network.js';
 import { readCluster } from '../cluster/read-cluster.js';
 import { MachineDirectory, type IpvsAbilities, type KnownMachine } from './machine-directory.js';
 import type { Machine } from './machine.js';
@@ -59,12 +53,8 @@ export class MachineDirectoryService extends MachineDirectory {
       id,
       name,
       roles,
-      messages: messagesVersionOf(facts?.agentVersion),
       addresses: addresses.map(({ address }) => address),
-      privateAddress:
-        canBalancePrivately && messagesVersionOf(facts?.agentVersion) >= PRIVATE_BALANCING_SINCE
-          ? findPrivateAddress({ addresses }, privateIp)
-          : undefined,
+      privateAddress: canBalancePrivately ? findPrivateAddress({ addresses }, privateIp) : undefined,
       overlayAddresses: addresses.map(({ address }) => address).filter((one) => isInOverlay(one, cluster.overlay)),
       needsTunnel: cluster.overlay === null && needsTunnel(facts?.networkPaths ?? [], machines, modulesOf.get(id)),
       schedulers: reported.get(id)?.schedulers ?? null,

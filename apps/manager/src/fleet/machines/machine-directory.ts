@@ -12,8 +12,6 @@ export interface KnownMachine {
   readonly overlayAddresses?: readonly string[];
   /** Whether test packets have shown that tunnels reach the node, and that direct routing does not. */
   readonly needsTunnel?: boolean;
-  /** The protocol version that the node's agent understands. */
-  readonly messages: number;
   /** The IPVS schedulers that the node's kernel supports. Null until reported. */
   readonly schedulers: readonly string[] | null;
   /** The tunnel modules that the node's kernel has or can load. Null until reported. */

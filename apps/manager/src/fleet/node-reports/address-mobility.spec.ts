@@ -70,11 +70,6 @@ describe(describeMoveFault.name, () => {
     expect(judge(FAR, { movableAddresses: [FAR], reports: [{}, checked(FAR, false)] })).toContain('when node-1 last');
   });
 
-  it('reads the failed check of an agent of release 0.3', () => {
-    const failover = { groups: [], trouble: null, undelivered: [{ address: NEAR, router: '10.0.0.1' }] };
-    expect(judge(NEAR, { reports: [{ failover }] })).toContain('to its holder node-0');
-  });
-
   it('trusts a provider only while every candidate can use it', () => {
     const access = { type: 'program', program: 'move', endpoint: '', login: '', secret: '' } as const;
     const addressProviders = [{ ...access, id: 'p', name: 'p', networks: [NETWORK] }];
@@ -97,6 +92,6 @@ describe(describeMoveFault.name, () => {
     expect(judge(FAR, { ...routed, reports: [reporting(null), reporting(null)] })).toBeNull();
     expect(judge(FAR, { ...routed, reports: [reporting(null), expired] })).toContain('The token has expired.');
     expect(judge(FAR, { ...routed, reports: [reporting(null), {}] })).toContain('has not checked');
-    expect(judge(FAR, { addressProviders })).toContain('too old');
+    expect(judge(FAR, { addressProviders })).toContain('has not finished joining');
   });
 });

@@ -66,7 +66,7 @@ function describeProviderFault(
   for (const { address } of addresses.filter((one) => findProvider(one.address, context) !== undefined)) {
     for (const node of candidates) {
       if (findRoutedNetwork(address, node) === undefined)
-        return `The agent on ${node.name} is too old to call the provider of ${address}. Upgrade it.`;
+        return `${node.name} has not finished joining, so it cannot call the provider of ${address} yet.`;
       const report = reportOf(node.id);
       if (report?.routing === undefined) return `${node.name} has not checked the provider of ${address} yet.`;
       const fault = describeRoutingFault(report, [{ address }]);

@@ -8,13 +8,14 @@ import { MachineRepository } from '../machines/machine.repository.js';
 import type { SharedList } from '../stored-documents/shared-list.js';
 import { StoredDocuments } from '../stored-documents/stored-documents.js';
 import { Clock } from '../../platform/config/clock.js';
+import { explainUnsupportedAgent } from '../machines/unsupported-agents.js';
 
 /** A node of the cluster with its current report. */
 export interface ReportingNode {
   readonly id: string;
   readonly name: string;
   readonly roles: readonly MachineRole[];
-  /** Null if the node has no recent report. */
+  /** Null if the node has no recent report, or its agent is too old to carry out any command. */
   readonly report: MachineReport | null;
   /** Why there is no report; empty when there is one. */
   readonly silence: string;
@@ -61,16 +62,12 @@ export class Reports {
     const members = machines.filter(({ state }) => state === 'member' || state === 'quarantined');
     return members.map(({ id, name, roles }) => {
       const seen = this.store.getLatest(id);
-      return isFresh(seen, now)
-        ? { id, name, roles, report: seen.report, silence: '' }
-        : { id, name, roles, report: null, silence: staleReason(name, seen, now) };
+      if (!isFresh(seen, now)) return { id, name, roles, report: null, silence: staleReason(name, seen, now) };
+      const unsupported = explainUnsupportedAgent(name, seen.report.agentVersion);
+      return { id, name, roles, report: unsupported === null ? seen.report : null, silence: unsupported ?? '' };
     });
   }
 }
-
-/** Whether the node's agent has reported that it supports this section of its configuration document. */
-export const supportsSection = ({ report }: ReportingNode, section: string): boolean =>
-  report?.sections?.includes(section) === true;
 
 /** Returns the node that sends no reports although another of these nodes says that it holds the writer role. */
 export function findSilentHolder(nodes: readonly ReportingNode[], roleId: string): ReportingNode | undefined {

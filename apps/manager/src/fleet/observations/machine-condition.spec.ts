@@ -10,7 +10,7 @@ const machine = { name: 'node-1', state: 'member' } as const;
 const report: MachineReport = {
   kind: 'machine',
   at: now.toISOString(),
-  agentVersion: '0.1.0',
+  agentVersion: '0.4.0',
   bootId: 'b',
   hostname: 'h',
   kernelRelease: '6.1',
@@ -48,11 +48,12 @@ describe(machineCondition.name, () => {
     ],
     [
       'degraded',
-      'node-1 is running without walls, because its agent (release 0.1.0) is too old. Update the agent.',
+      'node-1 is running without walls, because its agent (release 0.4.0) is too old. Update the agent.',
       seen(),
       { ...ALL, leftOut: ['walls'] },
     ],
     ['up', 'is reporting', seen({ sections: ['walls'] }), { ...ALL, leftOut: ['walls'] }],
+    ['degraded', 'its agent (0.3.2) is older than release 0.4', seen({ agentVersion: '0.3.2' }), ALL],
     ['degraded', 'Failed: web', seen({ services: [service('failed')] }), ALL],
     ['up', 'is reporting', seen({ services: [service('stopped')] }), ALL],
   ] as const)('is %s: %s', (state, reason, observation, desired) => {

@@ -3,6 +3,7 @@ import type { ObservedState } from '#libs/domain';
 import type { Machine } from '../machines/machine.js';
 import { isFresh, silenceSince, staleReason, type Observation } from './freshness.js';
 import { APPLY_PATIENCE_MS } from './patience.js';
+import { explainUnsupportedAgent } from '../machines/unsupported-agents.js';
 
 /** A state and the reason for it. */
 export interface Condition {
@@ -39,6 +40,8 @@ export function machineCondition(
     return { state: 'unknown', reason: staleReason(machine.name, observation, now), lasting };
   }
   const { report } = observation;
+  const unsupported = explainUnsupportedAgent(machine.name, report.agentVersion);
+  if (unsupported !== null) return { state: 'degraded', reason: unsupported };
   const failure = report.failures[0];
   if (failure !== undefined) {
     const more = report.failures.length > 1 ? ` (and ${report.failures.length - 1} more)` : '';

@@ -4,7 +4,6 @@ import { usageOf } from './connections.js';
 import type { Condition } from './machine-condition.js';
 import { type NodeTrouble, partFailure, waitText } from './node-part.js';
 import type { RealServerStatus } from './observed-status.js';
-import { hasDecidedWeight, lastingReasonOf } from './reported-facts.js';
 
 /**
  * How a real server counts towards its service's state. `unchecked` has no health check; `awaited` has a change in
@@ -48,7 +47,7 @@ export function serverCondition(
     inactiveConnections: seen?.inactiveConnections ?? 0,
     persistentConnections: seen?.persistentConnections ?? 0,
     causes: seen?.causes ?? [],
-    isAsDecided: seen !== null && hasDecidedWeight(seen),
+    isAsDecided: seen?.isAsDecided === true,
     checks: seen?.checks ?? [],
     drain: seen?.drain ?? null,
     since: seen?.health?.since ?? null,
@@ -95,7 +94,7 @@ function judge(desired: DirectorRealServer, seen: ObservedRealServer | null, con
   if (seen === null) return missing(`${place} is not in the IPVS table.`);
   const { health } = seen;
   if (health?.state === 'down') {
-    const lasting = withPlace(place, lastingReasonOf(seen));
+    const lasting = withPlace(place, seen.lastingReason ?? health.reason);
     return { state: 'down', standing: 'failing', reason: withPlace(place, health.reason), lasting };
   }
   if (desired.adminState === 'drain' && health?.state !== 'unknown') return drained(desired, seen, service);

@@ -131,12 +131,13 @@ describe(serviceCondition.name, () => {
     });
   });
 
-  it.each([
-    ['today', 'refused 3 times', { lastingReason: 'refused' }],
-    ['release 0.3', 'refused (3 in a row)', {}],
-  ])('has a lasting reason without the count of failures, with an agent of %s', (_release, reason, fields) => {
+  it('has a lasting reason without the count of failures', () => {
     const down = seen('1', 'down');
-    const own = { ...down, ...fields, health: { ...down.health, reason } } as ObservedRealServer;
+    const own = {
+      ...down,
+      lastingReason: 'refused',
+      health: { ...down.health, reason: 'refused 3 times' },
+    } as ObservedRealServer;
     const { lasting } = serviceCondition(desired(wanted('1')), observed(own), director);
     expect(lasting).toBe('No real server answers. 10.0.0.1 port 80: refused');
   });

@@ -81,7 +81,7 @@ export function isolateDocument(document: MachineState, node: RehearsingNode): M
     realServer: [],
     services: [],
   };
-  // An older agent cannot block the network, so it must not run anything.
+  // Until the agent has reported that it can block the network, it must not run anything.
   if (node.sections?.includes('rehearsal') !== true) return { ...isolated, leftOut: ['rehearsal'] };
   const ownAddresses = node.addresses.map(({ address }) => address);
   return { ...isolated, sections: isolateSections({ ...sections, rehearsal: true }, ownAddresses) };

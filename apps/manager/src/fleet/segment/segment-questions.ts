@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { addressesResult, messagesVersionOf } from '#libs/contracts';
+import { addressesResult } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -68,9 +68,7 @@ export class SegmentQuestions {
 
   private whyNot({ machineId, machineName }: Claim): string | null {
     const observation = this.store.getLatest(machineId);
-    if (!isFresh(observation, this.clock.now())) return staleReason(machineName, observation, this.clock.now());
-    const isAble = messagesVersionOf(observation.report.agentVersion) >= 2;
-    return isAble ? null : `the agent of ${machineName} is too old (${observation.report.agentVersion}).`;
+    return isFresh(observation, this.clock.now()) ? null : staleReason(machineName, observation, this.clock.now());
   }
 
   private async command(actor: Actor, { machineId, machineName }: Claim, claims: readonly Claim[]): Promise<Holder[]> {

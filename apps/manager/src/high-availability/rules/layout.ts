@@ -8,7 +8,7 @@ import type { StoreEntity } from '../../storage/model/store.entity.js';
 import { type Facts, findNode, type NodeFacts } from './facts.js';
 
 /** A member, or a host that is about to join. */
-export type Host = Pick<ViewedMachine, 'id' | 'name' | 'addresses' | 'messages' | 'networkPaths' | 'routedNetworks'>;
+export type Host = Pick<ViewedMachine, 'id' | 'name' | 'addresses' | 'networkPaths' | 'routedNetworks'>;
 
 /** The hosts of a run, and what the admin has chosen. */
 export interface Layout {

@@ -6,7 +6,7 @@ import { planSteps } from './plan-steps.js';
 import type { Goal } from './run.js';
 
 const ROLES = ['app-server', 'dns', 'mail'] as const;
-const [first, second] = ['first', 'second'].map((id) => ({ id, name: id, roles: ROLES, messages: 4, report: {} }));
+const [first, second] = ['first', 'second'].map((id) => ({ id, name: id, roles: ROLES, report: {} }));
 const mail = { service: { spec: { address: '192.0.2.25' } }, holder: first, reason: 'rspamd is starting.' };
 const factsWith = (roles: object[]) =>
   ({
@@ -21,10 +21,10 @@ const factsWith = (roles: object[]) =>
     nodeAddresses: [],
   }) as unknown as Facts;
 
-function planGoals(messages: number): Goal[] {
+function planGoals(): Goal[] {
   const layout = {
     first,
-    second: { ...second, messages },
+    second,
     witness: null,
     lost: null,
     addresses: [],
@@ -35,10 +35,9 @@ function planGoals(messages: number): Goal[] {
   return planSteps(factsWith([]), layout as unknown as Layout).map(({ goal }) => goal);
 }
 
-it('installs the mail and DNS servers in advance if the agent can, and drills a role that does not exist yet', () => {
-  expect(planGoals(4)).toContainEqual({ kind: 'packages', nodeId: 'second', sets: ['voter', 'dns', 'mail'] });
-  expect(planGoals(3)).toContainEqual({ kind: 'packages', nodeId: 'second', sets: ['voter'] });
-  expect(planGoals(4)).toContainEqual({ kind: 'role-drill', address: '192.0.2.25' });
+it('installs the mail and DNS servers in advance, and drills a role that does not exist yet', () => {
+  expect(planGoals()).toContainEqual({ kind: 'packages', nodeId: 'second', sets: ['voter', 'dns', 'mail'] });
+  expect(planGoals()).toContainEqual({ kind: 'role-drill', address: '192.0.2.25' });
 });
 
 it.each<Goal>([{ kind: 'serving', nodeId: 'second', roles: ROLES }, { kind: 'not-serving' }])(

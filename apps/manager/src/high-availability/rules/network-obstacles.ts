@@ -7,31 +7,19 @@ import type { Facts } from './facts.js';
 import type { Layout } from './layout.js';
 import { listPublicAddresses, needsMailAddress, needsSiteAddress } from './public-addresses.js';
 
-/** The first message version whose agents know the overlay, address providers and node addresses. */
-const OVERLAY_MESSAGES = 4;
-
 export const obstacleIf = (isTrue: boolean, text: string): string[] => (isTrue ? [text] : []);
 
 /** Lists what speaks against the overlay, and against the addresses at which clients will reach the pair. */
 export function findNetworkObstacles(facts: Facts, layout: Layout, owners: readonly AddressOwner[]): string[] {
-  const { second, witness, lost, overlay } = layout;
-  const hosts = [...facts.nodes.filter((node) => node !== lost), second, ...(witness === null ? [] : [witness])];
-  const tooOld = hosts.flatMap(({ name, messages }) =>
-    obstacleIf(
-      overlay !== null && messages < OVERLAY_MESSAGES,
-      `The agent on ${name} is too old for the overlay network. Update it.`,
-    ),
-  );
   // A pair that has lost a server is repaired even if its addresses cannot move.
-  if (lost !== null) return tooOld;
+  if (layout.lost !== null) return [];
   const fixed = facts.nodeAddresses.find(({ address }) =>
     [...layout.siteAddresses, layout.mailAddress].includes(address),
   );
   if (fixed !== undefined)
-    return [...tooOld, `${fixed.address} is a server's own address, which cannot move. Give a new address.`];
+    return [`${fixed.address} is a server's own address, which cannot move. Give a new address.`];
   const ofProviders = findProviderObstacles(facts, layout);
   return [
-    ...tooOld,
     ...findMissingAddresses(facts, layout),
     ...findOtherPartners(facts, layout),
     ...(ofProviders.length > 0 ? ofProviders : findAddressFaults(facts, layout, owners)),

@@ -11,9 +11,6 @@ import { assignAddresses, type Layout, listDatabases, listStores } from './layou
 import { findNetworkObstacles, obstacleIf } from './network-obstacles.js';
 import { listFreeOverlayAddresses } from './overlay-choice.js';
 
-/** The first message version whose agents install packages and mount their own exports. */
-const OLDEST_MESSAGES = 3;
-
 /** Lists the reasons why a run could not finish, as far as they are known before it changes anything. */
 export function findObstacles(facts: Facts, layout: Layout): string[] {
   const { first, second, witness, lost } = layout;
@@ -26,13 +23,12 @@ export function findObstacles(facts: Facts, layout: Layout): string[] {
         new Set(hosts.map(({ id }) => id)).size < hosts.length,
         'The two servers and the witness must be different hosts.',
       ),
-      ...hosts.flatMap(({ id, name, messages }) => [
-        ...obstacleIf(messages < OLDEST_MESSAGES, `The agent on ${name} is too old. Update it.`),
-        ...obstacleIf(
+      ...hosts.flatMap(({ id, name }) =>
+        obstacleIf(
           everyone.some((other) => other.id !== id && other.name === name),
           `Two nodes would have the name ${name}. Choose another name.`,
         ),
-      ]),
+      ),
       ...members.flatMap(({ name, report, silence, isInMaintenance }) => [
         ...obstacleIf(report === null, silence),
         ...obstacleIf(isInMaintenance, `${name} is in maintenance. End that first.`),

@@ -1,4 +1,4 @@
-import { HOSTING_PACKAGE_SETS, type PackageSet, ROLE_PACKAGE_SETS, ROLE_PACKAGE_SETS_VERSION } from '#libs/contracts';
+import { HOSTING_PACKAGE_SETS, type PackageSet, ROLE_PACKAGE_SETS } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { PAIRING_TAG } from '../../load-balancing/services/node-address-rules.js';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
@@ -38,10 +38,7 @@ export function planSteps(facts: Facts, layout: Layout): PlannedStep[] {
   ];
   const servesSites = roles.includes('app-server') && facts.stores.length > 0;
   const siteSets = HOSTING_PACKAGE_SETS.filter((set) => servesSites && set !== 'store' && set !== 'database');
-  // An older agent installs these when it has its roles.
-  const roleSets = ROLE_PACKAGE_SETS.filter(
-    (set) => roles.includes(set) && second.messages >= ROLE_PACKAGE_SETS_VERSION,
-  );
+  const roleSets = ROLE_PACKAGE_SETS.filter((set) => roles.includes(set));
   const giveRoles = when(
     baseRoles.length > 0,
     step(`Give ${second.name} its roles: ${baseRoles.join(', ')}`, { kind: 'roles', roles: baseRoles }),

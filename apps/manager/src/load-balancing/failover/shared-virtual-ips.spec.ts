@@ -9,7 +9,7 @@ const machine = (id: string, host: number, change: Partial<ViewedMachine> = {}):
   name: `dir-${id}`,
   roles: ['director'],
   agentPort: 7480,
-  messages: 2,
+  messages: 4,
   sections: KNOWN_SECTIONS,
   addresses: [
     { address: `10.0.0.${host}`, prefixLength: 24 },
@@ -64,7 +64,7 @@ describe(sharedVirtualIps.name, () => {
     ]);
   });
 
-  it('leaves out directors whose agents are too old', () => {
+  it('leaves out directors that have not reported their sections', () => {
     expect(groupsOf({ machines: [one, old, two] })).toEqual([[255, '10.0.0.100 fd00::100', 'AB', null]]);
     expect(groupsOf({ machines: [one, old] })).toEqual([]);
   });
@@ -90,7 +90,7 @@ describe(buildMachineState.name, () => {
     expect(isHeld(away, { ...two, isInMaintenance: true })).toBe(false);
   });
 
-  it('notes that an agent is too old to take part', () => {
+  it('notes that such a director does not take part yet', () => {
     const seen = view({ machines: [one, two, old] });
     expect(buildMachineState(old, seen, 1)).toMatchObject({ leftOut: ['failover'], addresses: [] });
   });
@@ -122,16 +122,9 @@ describe(buildMachineState.name, () => {
   });
 });
 
-it.each([
-  [2, undefined, undefined],
-  [3, true, '10.0.0.50'],
-])(
-  'waits with the virtual MAC and private sync for the last agent: message version %i',
-  (messages, usesVirtualMac, syncNetworkIp) => {
-    const updated = { ...one, messages: 3 };
-    const settings = { cluster: { failover: { isEnabled: true, usesVirtualMac: true } }, machines: new Map() };
-    const cluster = view({ machines: [updated, { ...two, messages }], settings, privateIp: '10.0.0.50' });
-    const section = buildMachineState(updated, cluster, 1).sections?.failover;
-    expect([section?.groups[0]?.usesVirtualMac, section?.syncNetworkIp]).toEqual([usesVirtualMac, syncNetworkIp]);
-  },
-);
+it('uses the virtual MAC, and syncs through the private network', () => {
+  const settings = { cluster: { failover: { isEnabled: true, usesVirtualMac: true } }, machines: new Map() };
+  const cluster = view({ machines: [one, two], settings, privateIp: '10.0.0.50' });
+  const section = buildMachineState(one, cluster, 1).sections?.failover;
+  expect([section?.groups[0]?.usesVirtualMac, section?.syncNetworkIp]).toEqual([true, '10.0.0.50']);
+});

@@ -1,10 +1,6 @@
 import type { FailoverSection } from '#libs/contracts';
 import { canonicalAddress, familyOf, isInNetwork } from '#libs/domain';
-import {
-  findPrivateAddress,
-  isOnPrivateNetwork,
-  PRIVATE_BALANCING_SINCE,
-} from '../../fleet/cluster/private-network.js';
+import { findPrivateAddress, isOnPrivateNetwork } from '../../fleet/cluster/private-network.js';
 import {
   type ActiveDirectorInput,
   directorIpFor,
@@ -43,8 +39,6 @@ export interface SharedVirtualIps {
 
 const SECTION = 'failover';
 const ROUTER_IDS = 255;
-/** The first message version whose agents know virtual MACs. */
-const VIRTUAL_MAC_SINCE = 3;
 
 /**
  * Groups the virtual IPs that can fail over. An address needs at least two eligible directors whose agents support
@@ -71,11 +65,7 @@ export function sharedVirtualIps(view: SharingInput): SharedVirtualIps[] {
     // change as rarely as possible.
     virtualIps: [...group.virtualIps.filter(isIpv4), ...group.virtualIps.filter((one) => !isIpv4(one))],
     routerId: ((settings.routerId - 1 + index) % ROUTER_IDS) + 1,
-    // A director with an older agent would take the addresses over without their MAC.
-    usesVirtualMac:
-      settings.usesVirtualMac &&
-      group.virtualIps.some(isIpv4) &&
-      group.directors.every(({ messages }) => messages >= VIRTUAL_MAC_SINCE),
+    usesVirtualMac: settings.usesVirtualMac && group.virtualIps.some(isIpv4),
   }));
 }
 
@@ -109,7 +99,7 @@ function syncNetworkOf(
 ): Pick<FailoverSection, 'syncNetworkIp'> {
   const canAll = shared
     .flatMap(({ directors }) => directors)
-    .every((director) => director.messages >= PRIVATE_BALANCING_SINCE && isOnPrivateNetwork(director, privateIp));
+    .every((director) => isOnPrivateNetwork(director, privateIp));
   return canAll ? { syncNetworkIp: privateIp } : {};
 }
 
@@ -169,8 +159,8 @@ function failoverSectionOf(
 }
 
 /**
- * Adds the shared virtual IPs and the directors' failover sections to the view. If a director's agent is too old for
- * failover, its section is null, so that the document lists it among the sections that were left out.
+ * Adds the shared virtual IPs and the directors' failover sections to the view. If a director has not reported
+ * its sections yet, its section is null, so that the document lists it among the sections that were left out.
  */
 export function withFailover(view: ClusterView): ClusterView {
   if (!failoverOf(view.settings, view.clusterId).isEnabled) return view;

@@ -43,7 +43,6 @@ describe(assertSupported.name, () => {
     addresses: [],
     schedulers: ['rr', 'wlc'],
     tunnelModules: null,
-    messages: 2,
     ipvs: { tunnelTypes: ['ipip', 'gue'], persistenceEngines: [] },
   };
   const by = (scheduler: 'mh' | 'wlc'): IpvsService => ({ ...service, config: { ...service.config, scheduler } });

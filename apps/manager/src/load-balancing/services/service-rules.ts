@@ -70,17 +70,6 @@ function known({ schedulers, ipvs }: KnownMachine, ability: Ability): readonly s
 const directorsOf = (machines: readonly KnownMachine[], directorIds: readonly string[] | null): KnownMachine[] =>
   machines.filter(({ id, roles }) => roles.includes('director') && (directorIds === null || directorIds.includes(id)));
 
-/** Rejects a multi-port service if the agent on one of its directors is too old to mark packets. */
-export function assertMarkable(directorIds: readonly string[] | null, machines: readonly KnownMachine[]): void {
-  const old = directorsOf(machines, directorIds).find(({ messages }) => messages < 2);
-  if (old === undefined) return;
-  const message = `The agent of the director ${old.name} is too old for a service with several ports or addresses.`;
-  throw new DomainError('unsupported-by-kernel', message, {
-    faults: [{ pointer: '/spec/ports', message: `requires agent version 0.2 or later on ${old.name}` }],
-    hint: `Update the agent on ${old.name}, or choose other directors.`,
-  });
-}
-
 /** Rejects features that a director's kernel lacks. A director that has not reported yet is assumed to support them. */
 export function assertSupported(
   service: IpvsService,

@@ -13,7 +13,7 @@ import type { RealServerEntity } from './real-server.entity.js';
 import { allotMark } from './packets/entrances.js';
 import { PairScheduler } from './pair-scheduler.js';
 import { persistenceOf } from './service-defaults.js';
-import { assertMarkable, assertSupported } from './service-rules.js';
+import { assertSupported } from './service-rules.js';
 import { namedService } from '../../fleet/machine-documents/virtual-service-key.js';
 import {
   identityOf,
@@ -95,7 +95,6 @@ export class ServiceSettings {
     const { directorIds, id } = service;
     const machines = await this.machines.list(tx);
     assertSupported(toIpvsService(service, servers), directorIds, machines, rebase);
-    if (service.kind === 'ports') assertMarkable(directorIds, machines);
     const faults = await findNodeAddressFaults(tx, { service, servers }, machines);
     if (faults.length > 0)
       throw invalidInput(faults.map((one) => ({ ...one, pointer: rebase?.(one.pointer) ?? one.pointer })));

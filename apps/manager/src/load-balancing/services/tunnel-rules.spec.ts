@@ -9,7 +9,6 @@ const node: KnownMachine = {
   name: 'node-1',
   roles: ['app-server'],
   addresses: [],
-  messages: 2,
   schedulers: null,
   ipvs: null,
   tunnelModules: ['ipip'],

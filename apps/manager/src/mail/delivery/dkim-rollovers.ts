@@ -5,7 +5,6 @@ import { DKIM_SELECTOR, findUnpublishedKey } from '#libs/mail';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import { hideSecrets } from '../../changes/hide-secrets.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
-import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import {
@@ -17,13 +16,9 @@ import {
   readHostKeys,
   writeHostKeys,
 } from '../model/dkim-keys.js';
-import { listMailNodes } from '../model/mail-nodes.js';
 import type { MailServiceEntity } from '../model/mail-service.entity.js';
 import type { DkimRollover } from './delivery.dto.js';
 import { createPublicResolver } from './mail-resolver.js';
-
-/** Earlier agents sign with the first selector, whatever the key is. */
-const SELECTORS_SINCE = 4;
 
 type Step = DkimRollover['step'];
 
@@ -36,10 +31,7 @@ export const ROLLOVER_HINTS: Readonly<Record<Step, string>> = {
 /** Replaces DKIM keys in two steps, so that every message has a signature whose key is published. */
 @Injectable()
 export class DkimRollovers {
-  constructor(
-    private readonly services: KindServices,
-    private readonly cluster: ClusterViewReader,
-  ) {}
+  constructor(private readonly services: KindServices) {}
 
   /**
    * Asks the DNS for a step, which must not hold a lock. Returns a function that applies the step to the keys as
@@ -53,7 +45,6 @@ export class DkimRollovers {
       });
     const next = seen?.nextDkimKey;
     if (next === undefined) throw new DomainError('conflict', `No rollover of the DKIM key of ${domain} is under way.`);
-    await this.assertAgentsKnowSelectors();
     const fault = await findUnpublishedKey(await createPublicResolver(this.services.transactor.reader), domain, next);
     if (fault !== null) throw new DomainError('conflict', `Receivers could not verify the new key. ${fault}`);
     return ({ nextDkimKey }) => {
@@ -91,17 +82,5 @@ export class DkimRollovers {
     const key = await createEncryptedDkimKey(this.services);
     const digest = createHash('sha256').update(key.publicKey).digest('hex');
     return { ...key, selector: `${DKIM_SELECTOR}-${digest.slice(0, 6)}` };
-  }
-
-  private async assertAgentsKnowSelectors(): Promise<void> {
-    const { machines } = await this.cluster.context(this.services.transactor.reader);
-    if (listMailNodes(machines).some(({ messages }) => messages < SELECTORS_SINCE))
-      throw new DomainError(
-        'conflict',
-        'A mail node has an agent of release 0.3, which cannot sign with the new key.',
-        {
-          hint: 'Update the agents of the nodes with the role mail.',
-        },
-      );
   }
 }

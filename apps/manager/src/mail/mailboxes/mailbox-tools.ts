@@ -13,7 +13,7 @@ import { assertNotStoppedByOperator } from '../../sites/core/granted-change.js';
 import { SitesService } from '../../sites/core/sites.service.js';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
 import { generationOf } from '../model/mailbox-generations.js';
-import { hasOutdatedAgent, lacksGenerations } from '../model/outdated-agents.js';
+import { lacksGenerations } from '../model/outdated-agents.js';
 import { readMailObjects } from '../model/site-mail.js';
 import { MailTools } from '../service/mail-tools.js';
 import { MailConditions } from '../status/mail-conditions.js';
@@ -34,28 +34,23 @@ export class MailboxTools {
     private readonly transactor: Transactor,
   ) {}
 
-  /** Returns the node that serves mail. An agent of release 0.3 does not know the commands about mailboxes. */
-  async requireHolder(): Promise<ReportingNode> {
-    const node = await this.conditions.requireHolder();
-    if (!hasOutdatedAgent(node)) return node;
-    throw tooOld(node);
-  }
-
   async listBlocks(actor: Actor): Promise<LoginBlocksAnswer> {
     const question = { type: 'mail.list-blocks', payload: {}, title: 'List the blocked mail logins' } as const;
-    return loginBlocksAnswer.parse(await this.tools.ask(actor, await this.requireHolder(), question));
+    return loginBlocksAnswer.parse(await this.tools.ask(actor, await this.conditions.requireHolder(), question));
   }
 
   async liftBlock(actor: Actor, address: string): Promise<void> {
     const question = { type: 'mail.lift-block', payload: { address }, title: `Let ${address} log in to mail` } as const;
-    await this.tools.ask(actor, await this.requireHolder(), question);
+    await this.tools.ask(actor, await this.conditions.requireHolder(), question);
   }
 
   async measure(actor: Actor, siteId: string): Promise<MailboxUsagesView> {
     const { name: site } = await this.sites.getUnarchived(siteId);
     const title = `Measure the mailboxes of ${site}`;
     const question = { type: 'mail.measure-mailboxes', payload: { siteId }, title } as const;
-    const answer = mailboxUsageAnswer.parse(await this.tools.ask(actor, await this.requireHolder(), question));
+    const answer = mailboxUsageAnswer.parse(
+      await this.tools.ask(actor, await this.conditions.requireHolder(), question),
+    );
     const rows = new Map<string, MailboxUsageView>();
     for (const { generation = 1, ...usage } of answer.mailboxes)
       rows.set(`${usage.address} ${generation}`, { ...usage, generation, quotaMegabytes: null });
@@ -79,7 +74,7 @@ export class MailboxTools {
   async erase(actor: Actor, siteId: string, { address, generation }: EraseMailbox): Promise<ChangeResult<SiteEntity>> {
     const site = await this.sites.getUnarchived(siteId);
     if (site.state === 'suspended') assertNotStoppedByOperator(actor, site, 'erase its mail');
-    const node = await this.requireHolder();
+    const node = await this.conditions.requireHolder();
     const isOld = lacksGenerations(node);
     if (isOld && (generation ?? 1) > 1) throw tooOld(node);
     const payload = { siteId, address, ...(generation !== undefined && !isOld && { generation }) };

@@ -2,18 +2,12 @@ import { ALMOST_FULL_SHARE } from '#libs/contracts';
 import type { ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
-import { hasApostrophe, hasOutdatedAgent } from '../model/outdated-agents.js';
 import type { Mailbox } from '../model/site-mail.js';
 
 /** Says what is wrong with an address on the node that serves mail, or returns null. */
 export function findAddressFault(row: SiteObjectEntity, holder: ReportingNode): ServerCondition | null {
-  const update = `Update the agent on ${holder.name}`;
-  if (hasOutdatedAgent(holder) && hasApostrophe(row.name))
-    return { state: 'down', reason: `${update}, which cannot serve an address with an apostrophe.` };
   if (row.kind !== 'mailbox') return null;
-  const { layout, quotaMegabytes } = (row as Mailbox).spec;
-  if (hasOutdatedAgent(holder) && ['slashes', 'cpanel'].includes(layout))
-    return { state: 'degraded', reason: `${update}, which shows the mail directories in the layout dots.` };
+  const { quotaMegabytes } = (row as Mailbox).spec;
   const { usedBytes = 0 } = holder.report?.mailServer?.fullMailboxes?.find(({ address }) => address === row.name) ?? {};
   const share = quotaMegabytes === 0 ? 0 : usedBytes / (quotaMegabytes * 2 ** 20);
   if (share < ALMOST_FULL_SHARE) return null;

@@ -33,7 +33,7 @@ export class MailRelays extends KindObjects<MailRelayEntity, Partial<MailRelaySp
   }
 
   override hint(): string {
-    return 'Each app server needs the package msmtp, and an agent of release 0.3 or later.';
+    return 'Each app server needs the package msmtp.';
   }
 
   protected override async completeSpec(

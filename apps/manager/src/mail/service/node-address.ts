@@ -19,7 +19,7 @@ export function assertServesMail({ address, nodeId }: NodeAddress, { machines }:
   if (listMailNodes(machines).some(({ id, sections }) => id === nodeId && sections?.includes('singleMail'))) return;
   const name = machines.find(({ id }) => id === nodeId)?.name ?? 'a removed node';
   throw new DomainError('conflict', `${address} is the address of ${name}, which cannot run the mail service.`, {
-    hint: 'Give that node the roles mail and app-server, and update its agent if it is from release 0.3 or earlier.',
+    hint: 'Give that node the roles mail and app-server.',
   });
 }
 

@@ -9,7 +9,7 @@ import {
 } from '../../fleet/availability/availability.js';
 import { judgeRoleSpare, judgeServedRole, type RoleProtection } from '../../fleet/availability/role-spares.js';
 import type { ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
-import { type ReportingNode, supportsSection } from '../../fleet/node-reports/reports.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 
 interface Condition extends ServerCondition {
   readonly service: { readonly id: string; readonly createdAt: Date };
@@ -26,7 +26,7 @@ export function judgeMailAvailability(
 }
 
 const canStart = (node: ReportingNode): boolean =>
-  node.roles.includes('app-server') && supportsSection(node, 'mail') && node.report?.mailServer?.state !== 'failed';
+  node.roles.includes('app-server') && node.report !== null && node.report.mailServer?.state !== 'failed';
 
 function judgeService(
   { service, state, reason, nodes, holder }: Condition,

@@ -4,7 +4,7 @@ import { DomainError } from '#libs/errors';
 import type { ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
 import { type MailPlacement, readMailPlacement } from '../model/mail-placement.js';
 import { type MailServiceEntity, readMailService } from '../model/mail-service.entity.js';
-import { findSilentHolder, type ReportingNode, Reports, supportsSection } from '../../fleet/node-reports/reports.js';
+import { findSilentHolder, type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
 import { describeRoutingFault, describeRoutingWait } from '../../fleet/node-reports/routing.js';
@@ -96,7 +96,6 @@ function describeTrouble(node: ReportingNode, { id, spec }: MailServiceEntity, w
   const { name, roles, report, silence } = node;
   if (report === null) return silence;
   if (!roles.includes('app-server')) return `${name} also needs the role app-server.`;
-  if (!supportsSection(node, 'mail')) return `The agent on ${name} is too old for mail: update it.`;
   if (spec.prefixLength === null && !report.addresses.some(({ address }) => address === spec.address))
     return `${name} cannot run the service at ${spec.address}, which is another node's own address. Give the service a free address.`;
   const { state, detail } = report.mailServer ?? { state: 'starting', detail: 'It has no mail configuration yet.' };

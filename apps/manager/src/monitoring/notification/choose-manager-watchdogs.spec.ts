@@ -12,11 +12,10 @@ const node = (id: string, role: MachineRole, sections = ['lookout']) => ({
   id,
   roles: [role],
   sections,
-  messages: id === 'front' ? 2 : 3,
 });
 const MACHINES = [
   node('web', 'app-server'),
-  node('old', 'director', []),
+  node('joining', 'director', []),
   node('front', 'director'),
   node('filer', 'storage'),
   node('second', 'standby'),
@@ -41,12 +40,8 @@ const withMail = (settings: Partial<AlarmWays['mail']>, snmp: AlarmWays['snmp'])
   );
 };
 
-it('gives a mail password only to trusted nodes whose agent can log in', () => {
+it('gives a mail password only to trusted nodes ', () => {
   const login = { userName: 'alarms', password: 'secret' };
-  expect(withMail({ login }, WAYS.snmp)).toEqual(['second mail', 'front -']);
-  expect(withMail({ login }, null)).toEqual(['second mail']);
-});
-
-it('lets no older agent send mail that must be encrypted', () => {
-  expect(withMail({ tls: 'starttls' }, null)).toEqual(['second mail', 'web mail', 'filer mail']);
+  expect(withMail({ login }, WAYS.snmp)).toEqual(['front mail', 'second mail']);
+  expect(withMail({ login }, null)).toEqual(['front mail', 'second mail']);
 });

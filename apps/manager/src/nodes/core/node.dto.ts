@@ -129,7 +129,7 @@ export class NodeResourcesView {
   @ApiProperty({ type: [LinkTrafficView] })
   links!: readonly LinkTrafficView[];
 
-  /** Network cards, bonds, and other interfaces with an address. Empty for an agent of release 0.2. */
+  /** Network cards, bonds, and other interfaces with an address. */
   @ApiProperty({ type: [NetworkPortView] })
   ports!: readonly NetworkPortView[];
 }
@@ -150,7 +150,7 @@ export class NodeStatusView {
   @ApiProperty({ type: [String], example: ['php8.2-mysql'] })
   missingPackages!: string[];
 
-  /** The PHP versions of a node that serves sites. Empty for an agent of release 0.3 or earlier. */
+  /** The PHP versions of a node that serves sites. */
   @ApiProperty({ type: [NodePhpView] })
   php!: NodePhpView[];
 

@@ -13,7 +13,7 @@ import { readFirewall } from './firewall.entity.js';
 import { forAnyone } from './node-rules.js';
 
 const DOWN = 'The node is not reporting.';
-const TOO_OLD = 'The agent is too old for the firewall. Update it.';
+const JOINING = 'The node has not finished joining.';
 
 @Injectable()
 export class FirewallStatus {
@@ -64,7 +64,7 @@ export class FirewallStatus {
   private async checkNode(actor: Actor, node: FirewallNode, plan?: FirewallPlan): Promise<NodeFirewallCheckView> {
     const empty = { nodeId: node.id, name: node.name, sshPorts: [], cutOff: [], missingCommands: [] };
     if (node.report === null || plan === undefined) return { ...empty, error: DOWN };
-    if (!node.isSupported) return { ...empty, error: TOO_OLD };
+    if (!node.isSupported) return { ...empty, error: JOINING };
     // IPVS has no sockets, so the node's list of listeners lacks the services that another program has created.
     const foreignServices = node.report.virtualServices.flatMap(({ presence, key }) =>
       presence === 'foreign' && key.kind === 'address'
@@ -85,7 +85,7 @@ function judgeNode(
   revision: number,
 ): Pick<NodeFirewallView, 'state' | 'reason'> {
   if (report === null) return { state: 'unknown', reason: DOWN };
-  if (!isSupported) return { state: 'off', reason: TOO_OLD };
+  if (!isSupported) return { state: 'off', reason: JOINING };
   const state = report.firewall?.state ?? 'off';
   const failure = report.failures.find(({ part }) => part === 'firewall');
   if (failure !== undefined) return { state: state === 'rolled-back' ? state : 'failed', reason: failure.message };

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type Enrolment, rolesForAgent } from '#libs/contracts';
+import type { Enrolment } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { ClusterCertificates } from '../../fleet/certificates/cluster-certificates.js';
 import { ManagerEndpointsService } from '../../fleet/cluster/manager-endpoints.js';
@@ -48,7 +48,7 @@ export class Enrolments {
       clusterName: cluster.name,
       machineId: machine.id,
       machineName: machine.name,
-      roles: rolesForAgent(machine.roles),
+      roles: [...machine.roles],
       epoch: cluster.epoch,
       caPem: await this.certificates.read('ca.pem'),
       certificatePem,

@@ -5,7 +5,7 @@ import { clockCheck, isOlder, membershipCheck, reachCheck, worstResult, versionC
 const facts: NodeFacts = {
   nodeId: '01JXYZ0000000000000000000A',
   hostname: 'h',
-  agentVersion: '0.1.0',
+  agentVersion: '0.4.0',
   protocolVersion: 1,
   kernelRelease: '6.1',
   osName: 'Debian',
@@ -48,7 +48,7 @@ describe(reachCheck.name, () => {
 describe(versionCheck.name, () => {
   it('requires the same protocol and at least the minimum version', () => {
     expect(versionCheck(facts).result).toBe('pass');
-    expect(versionCheck({ ...facts, agentVersion: '0.0.9' }).result).toBe('fail');
+    expect(versionCheck({ ...facts, agentVersion: '0.3.9' }).result).toBe('fail');
     expect(versionCheck({ ...facts, protocolVersion: 2 }).result).toBe('fail');
     expect(isOlder('0.10.0', '0.9.1')).toBe(false);
     expect(isOlder('1', '1.0.1')).toBe(true);

@@ -1,8 +1,7 @@
-import { JOIN_PROTOCOL_VERSION, type CheckResult, type NodeFacts } from '#libs/contracts';
+import { JOIN_PROTOCOL_VERSION, type CheckResult, type NodeFacts, OLDEST_PEER_RELEASE } from '#libs/contracts';
 import type { ClockReading } from './join-client.js';
 
-export const MINIMUM_AGENT_VERSION = '0.1.0';
-const FIRST_VERSION_WITH_OVERLAY = '0.4.0';
+export const MINIMUM_AGENT_VERSION = `${OLDEST_PEER_RELEASE}.0`;
 /** The free disk space that a node needs for the agent's logs, configuration documents and journal file. */
 export const MINIMUM_FREE_BYTES = 100 * 1024 * 1024;
 
@@ -54,14 +53,13 @@ export function clockCheck({ skewMs, uncertaintyMs }: ClockReading): CheckResult
   };
 }
 
-export function versionCheck({ agentVersion, protocolVersion }: NodeFacts, hasOverlay = false): CheckResult {
-  const minimum = hasOverlay ? FIRST_VERSION_WITH_OVERLAY : MINIMUM_AGENT_VERSION;
-  const isGood = protocolVersion === JOIN_PROTOCOL_VERSION && !isOlder(agentVersion, minimum);
+export function versionCheck({ agentVersion, protocolVersion }: NodeFacts): CheckResult {
+  const isGood = protocolVersion === JOIN_PROTOCOL_VERSION && !isOlder(agentVersion, MINIMUM_AGENT_VERSION);
   return {
     check: 'agent-version',
     title: 'The agent version is compatible',
     result: isGood ? 'pass' : 'fail',
-    measured: `Agent ${agentVersion}, protocol ${protocolVersion}; required: at least ${minimum}, protocol ${JOIN_PROTOCOL_VERSION}.`,
+    measured: `Agent ${agentVersion}, protocol ${protocolVersion}; required: at least ${MINIMUM_AGENT_VERSION}, protocol ${JOIN_PROTOCOL_VERSION}.`,
     fix: isGood ? '' : 'Install the same release of Directorate on the node and on the manager.',
   };
 }

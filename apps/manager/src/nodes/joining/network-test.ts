@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { MEMBER_PATHS, messagesVersionOf, type NodeFacts, PATH_PROBES_SINCE, pathProbeAnswer } from '#libs/contracts';
+import { MEMBER_PATHS, type NodeFacts, pathProbeAnswer } from '#libs/contracts';
 import { canonicalAddress, familyOf } from '#libs/domain';
 import { DomainError, messageOf } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
@@ -15,11 +15,6 @@ import { probePaths, type RunProbeStep } from './probe-paths.js';
 const MOST_DIRECTORS = 8;
 const CALL = { path: MEMBER_PATHS.probe, limitMs: 15_000, longestAnswer: 10_000 } as const;
 
-const canProbe = (facts: NodeFacts | null): boolean => messagesVersionOf(facts?.agentVersion) >= PATH_PROBES_SINCE;
-const tooOld = (name: string): NetworkFindings => ({
-  paths: [],
-  gaps: [`The agent on ${name} is too old to send test packets.`],
-});
 const runOnMember =
   (call: CallNode, machine: Machine): RunProbeStep =>
   async (body) =>
@@ -35,7 +30,6 @@ export class NetworkTest {
   ) {}
 
   async testHost(client: JoinClient, facts: NodeFacts, replacedId?: string): Promise<NetworkFindings> {
-    if (!canProbe(facts)) return tooOld(facts.hostname);
     const reached = canonicalAddress(client.address);
     const isOnDevice = facts.links.some(({ addresses }) => addresses.some(({ address }) => address === reached));
     const natAddress = isOnDevice || familyOf(reached) === 'ipv6' ? undefined : reached;
@@ -45,9 +39,7 @@ export class NetworkTest {
   /** Tests a member again, and stores the result. */
   async testMember(id: string): Promise<void> {
     const machine = await this.machines.get(id);
-    const { paths, gaps } = canProbe(machine.facts)
-      ? await this.test(runOnMember(await this.calls.prepare(), machine), [id])
-      : tooOld(machine.name);
+    const { paths, gaps } = await this.test(runOnMember(await this.calls.prepare(), machine), [id]);
     if (paths.length === 0)
       throw new DomainError('conflict', `The network of ${machine.name} cannot be tested. ${gaps.join(' ')}`);
     await this.record(id, paths);
@@ -87,8 +79,7 @@ export class NetworkTest {
     const call = await this.calls.prepare();
     const results = await Promise.all(
       directors.map(async (director): Promise<NetworkFindings> => {
-        const { id, name, facts } = director;
-        if (!canProbe(facts)) return tooOld(name);
+        const { id, name } = director;
         const addresses = director.addresses.map(({ address }) => address);
         try {
           const paths = await probePaths(onHost, { id, addresses, run: runOnMember(call, director) }, natAddress);

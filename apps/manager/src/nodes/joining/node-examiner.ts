@@ -65,8 +65,8 @@ export class NodeExaminer {
 
   /** The checks that the manager evaluates without the node's help. */
   async ownChecks({ facts, clock }: ReachedNode): Promise<CheckResult[]> {
-    const { id, overlay } = await readCluster(this.transactor.reader);
-    return [clockCheck(clock), versionCheck(facts, overlay !== null), membershipCheck(facts, id)];
+    const { id } = await readCluster(this.transactor.reader);
+    return [clockCheck(clock), versionCheck(facts), membershipCheck(facts, id)];
   }
 
   /** The checks that the node runs, except those that the manager has already made. */

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type JoinTestRequest, rolesForAgent } from '#libs/contracts';
+import type { JoinTestRequest } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import { fingerprintOf } from '#libs/pki';
 import { readAddresses } from '../../load-balancing/addresses/read-addresses.js';
@@ -32,7 +32,7 @@ export class TestRequests {
     const virtualIps = await readAddresses(tx, 'virtual-ip');
     return {
       clusterId: cluster.id,
-      roles: rolesForAgent(roles),
+      roles: [...roles],
       managerNow: this.clock.now().toISOString(),
       endpoints: this.endpoints.listOutsideEndpoints(cluster),
       caFingerprint: fingerprintOf(await this.certificates.read('ca.pem')),

@@ -75,10 +75,7 @@ export class NodeNetwork {
 
   private findObstacle(id: string, name: string): string | null {
     const [seen, now] = [this.observations.getLatest(id), this.clock.now()];
-    if (!isFresh(seen, now)) return staleReason(name, seen, now);
-    return seen.report.networkSettings === undefined
-      ? `The agent on ${name} is too old to change the network: update it.`
-      : null;
+    return isFresh(seen, now) ? null : staleReason(name, seen, now);
   }
 
   /** The node probes for new addresses too, but it cannot find those of a node that is down. */

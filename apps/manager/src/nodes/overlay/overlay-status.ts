@@ -32,8 +32,7 @@ function judgeNode(
     };
   if (observation === null || !running.some((one) => one.id === id))
     return { state: 'unknown', reason: silenceSince(name, observation) };
-  const { overlay, sections } = observation.report;
-  if (sections?.includes('overlay') === false) return { state: 'down', reason: `The agent on ${name} is too old.` };
+  const { overlay } = observation.report;
   const problem = describeOverlayProblem({ overlay }, name, (peerId) => running.some((one) => one.id === peerId));
   if (problem !== null) return { state: 'down', reason: `${problem.message} ${problem.hint}` };
   if (overlay === undefined || !addresses.some((own) => own.address === address))

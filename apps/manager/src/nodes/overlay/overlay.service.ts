@@ -64,9 +64,9 @@ export class OverlayService {
         });
       }
       const { machines, virtualIps, quorumIp } = await this.reader.context(tx);
-      const outdated = machines.filter(({ sections }) => sections?.includes('overlay') !== true);
-      if (outdated.length > 0)
-        throw new DomainError('conflict', `The agent on ${namesIn(outdated)} is too old for the overlay. Update it.`);
+      const joining = machines.filter(({ sections }) => sections?.includes('overlay') !== true);
+      if (joining.length > 0)
+        throw new DomainError('conflict', `Wait until these nodes have finished joining: ${namesIn(joining)}.`);
       if (machines.length > OVERLAY_NODES_MAX)
         throw new DomainError('conflict', `The overlay is limited to ${OVERLAY_NODES_MAX} nodes.`);
       const used = [...machines.flatMap(({ addresses }) => addresses), ...virtualIps, ...(quorumIp ? [quorumIp] : [])];

@@ -1,5 +1,4 @@
 import { Injectable } from '@nestjs/common';
-import { messagesVersionOf } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { isResent } from '../../fleet/commands/command-ending.js';
 import { CommandRepository } from '../../fleet/commands/command.repository.js';
@@ -43,7 +42,7 @@ export class MachineWait {
   async forSections(operationId: string, machineId: string): Promise<void> {
     await this.pace.until(operationId, CONTACT_PATIENCE_MS, 200, async () => {
       const { facts } = await this.machines.get(machineId);
-      return messagesVersionOf(facts?.agentVersion) < 2 || (facts?.sections ?? []).length > 0 ? true : null;
+      return (facts?.sections ?? []).length > 0 ? true : null;
     });
   }
 

@@ -132,7 +132,6 @@ export class ArbiterSections {
           machine,
           machineId: machine.id,
           isHeard,
-          supportsFive: machine.messages >= 3,
           isWitness: machine.roles.includes('witness'),
           isCandidate: isCandidateOf(roles, machine.id),
           isVoting: said?.hasQuorum === true && (said.voter === 'leader' || said.voter === 'follower'),

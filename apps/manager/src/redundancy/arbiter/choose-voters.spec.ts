@@ -1,17 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { chooseVoters } from './choose-voters.js';
 
-/**
- * A name that starts with `w` is a witness, and one with `c` is a candidate. `+` marks a voter, and `-` a silent node.
- * `!` marks an agent of release 0.2.
- */
+/** A name that starts with `w` is a witness, and one with `c` is a candidate. `+` marks a voter, and `-` a silent node. */
 function choice(present: string, members: string): string {
   const eligible = members.split(' ').map((roleReport) => ({
     machineId: roleReport.slice(0, 2),
     isWitness: roleReport.startsWith('w'),
     isCandidate: roleReport.startsWith('c'),
     isHeard: !roleReport.endsWith('-'),
-    supportsFive: !roleReport.includes('!'),
     isVoting: roleReport.endsWith('+'),
   }));
   return chooseVoters(present.split(' '), eligible)
@@ -36,8 +32,6 @@ describe(chooseVoters.name, () => {
     ['stops at five', 'c1 c2 c3 c4 c5', 'c1+ c2+ c3+ c4+ c5+ c6', 'c1 c2 c3 c4 c5'],
     ['keeps two silent voters of five', 'c1 c2 c3 c4 c5', 'c1+ c2+ c3+ c4- c5-', 'c1 c2 c3 c4 c5'],
     ['does not grow for nodes without a writer role', 'c1 c2 w1', 'c1+ c2+ w1+ n1 n2', 'w1 c1 c2'],
-    ['does not grow with an old voter', 'c1 c2 c3', 'c1!+ c2+ c3+ c4 c5', 'c1 c2 c3'],
-    ['does not grow by old agents', 'c1 c2 c3', 'c1+ c2+ c3+ c4! c5', 'c1 c2 c3'],
     ['does not grow beyond three named witnesses', 'w1 w2 w3', 'w1+ w2+ w3+ c1 c2', 'w1 w2 w3'],
     ['returns to three, without the silent voter', 'c1 c2 c3 c4 c5', 'c1- c2+ c3+ c4+', 'c2 c3 c4'],
   ])('%s', (_what, present, members, expected) => {

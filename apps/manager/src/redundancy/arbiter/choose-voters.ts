@@ -9,8 +9,6 @@ export interface Eligible {
   readonly isHeard: boolean;
   /** Whether the node reports that it votes with the majority. */
   readonly isVoting: boolean;
-  /** An agent of release 0.2 cannot join an arbiter that already has three members. */
-  readonly supportsFive: boolean;
 }
 
 const rankOf = ({ isWitness, isCandidate }: Eligible): number => (isWitness ? 0 : isCandidate ? 1 : 2);
@@ -25,13 +23,13 @@ const byMerit = (one: Eligible, other: Eligible): number =>
  */
 function countSeats(kept: readonly Eligible[], others: readonly Eligible[]): number {
   if (kept.length < VOTERS_NEEDED) return VOTERS_NEEDED;
-  const newcomers = others.filter(({ isHeard, supportsFive }) => isHeard && supportsFive);
+  const newcomers = others.filter(({ isHeard }) => isHeard);
   const isPinned = [...kept, ...others].filter(({ isWitness }) => isWitness).length === VOTERS_NEEDED;
   // A node that is silent does not start the growth, and does not reverse it either.
   const counted = [...kept, ...(kept.length === MOST_VOTERS ? others : newcomers)];
   const isLarge = counted.filter(({ isWitness, isCandidate }) => isWitness || isCandidate).length >= MOST_VOTERS;
   if (isLarge && !isPinned) {
-    const mayGrow = kept.every(({ isVoting, supportsFive }) => isVoting && supportsFive);
+    const mayGrow = kept.every(({ isVoting }) => isVoting);
     return Math.min(MOST_VOTERS, kept.length + Number(mayGrow));
   }
   const mayShrink = kept.slice(0, -1).every(({ isVoting }) => isVoting);
@@ -48,9 +46,8 @@ function countSeats(kept: readonly Eligible[], others: readonly Eligible[]): num
 export function chooseVoters<T extends Eligible>(presentIds: readonly string[], eligible: readonly T[]): T[] {
   const ranked = [...eligible].sort(byMerit);
   const kept = ranked.filter(({ machineId }) => presentIds.includes(machineId));
-  const rest = ranked.filter((one) => !kept.includes(one));
-  const seats = countSeats(kept, rest);
-  const others = rest.filter(({ supportsFive }) => supportsFive || seats === VOTERS_NEEDED);
+  const others = ranked.filter((one) => !kept.includes(one));
+  const seats = countSeats(kept, others);
   const witness = others.find(({ isWitness, isHeard }) => isWitness && isHeard);
   const yielding = kept.filter(({ isWitness }) => !isWitness).at(-1);
   const staying = kept.filter((one) => one !== yielding);

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { type FenceDevice, type PartnershipSection, VOTERS_NEEDED } from '#libs/contracts';
+import { type PartnershipSection, VOTERS_NEEDED } from '#libs/contracts';
 import { preparedRows } from '../../platform/database/prepared.js';
 import type { FenceDevices } from '../model/settings.entity.js';
 
@@ -9,21 +9,17 @@ interface Agent {
 
 /**
  * Whether the voters run in two-node mode, without a witness. That is the case if there are fewer than three voters and
- * all their agents support the mode.
+ * all have finished joining.
  */
 export const arePartners = (voters: readonly Agent[]): boolean =>
   voters.length > 0 &&
   voters.length < VOTERS_NEEDED &&
   voters.every(({ sections }) => sections?.includes('partnership') === true);
 
-/** An older agent would refuse its whole configuration if it had a newer kind of device. */
-export const knowsDevice = (messages: number, { kind }: FenceDevice): boolean =>
-  messages >= 3 || (kind !== 'ipmi' && kind !== 'apc');
-
 /** Each voter receives only the other voter's fence device. */
 export async function partnershipsOf(
   tx: EntityManager,
-  voters: readonly (Agent & { readonly id: string; readonly messages: number })[],
+  voters: readonly (Agent & { readonly id: string })[],
 ): Promise<Map<string, PartnershipSection>> {
   if (!arePartners(voters)) return new Map();
   const [row] = await preparedRows<{ devices: FenceDevices; router: string | null }>(
@@ -32,10 +28,9 @@ export async function partnershipsOf(
   );
   const tieBreaker = typeof row?.router === 'string' ? { routerAddress: row.router } : {};
   return new Map(
-    voters.map(({ id, messages }) => {
+    voters.map(({ id }) => {
       const partnerId = voters.find((one) => one.id !== id)?.id ?? '';
-      const device = row?.devices[partnerId];
-      const fence = device !== undefined && knowsDevice(messages, device) ? device : null;
+      const fence = row?.devices[partnerId] ?? null;
       return [id, { fence, canBeFenced: row?.devices[id] !== undefined, ...tieBreaker }];
     }),
   );

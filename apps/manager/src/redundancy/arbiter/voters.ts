@@ -40,8 +40,8 @@ export class Voters {
       return null;
     const needed = 'Writer roles need at least two voters';
     if (bare.length > 0) return `${needed}, and etcd is missing on ${namesOf(bare)}: apt install etcd-server`;
-    const old = members.filter(({ facts }) => facts?.sections?.includes('partnership') !== true);
-    return `${needed}, and ${old.length > 0 ? `the agent is too old on ${namesOf(old)}` : `the cluster has ${able.length}`}.`;
+    const joining = members.filter(({ facts }) => facts?.sections?.includes('partnership') !== true);
+    return `${needed}, and ${joining.length > 0 ? `these nodes have not finished joining: ${namesOf(joining)}` : `the cluster has ${able.length}`}.`;
   }
 
   /** Whether the voters have ever had a majority. Until then, no role can have been held. */

@@ -27,26 +27,11 @@ export function dataSections(groups: readonly Group[]): Map<string, MachineSecti
   return sections;
 }
 
-export function dataFaults(spec: GroupSpec, machines: readonly ViewedMachine[]): FieldFault[] {
+export function dataFaults(spec: GroupSpec): FieldFault[] {
   return spec.identities.flatMap((identity, place): FieldFault[] => {
     const { directories } = identity;
     if (directories === undefined) return [];
     const pointer = `/spec/identities/${place}/directories`;
-    const old = machines.find(
-      // A node that cannot hold any role gets a refusal of its own.
-      ({ id, sections }) =>
-        candidatesOf(spec, identity).includes(id) &&
-        sections?.includes('writerRoles') === true &&
-        !sections.includes('identityData'),
-    );
-    if (old !== undefined)
-      return [
-        {
-          pointer,
-          message: `cannot be copied by the agent of ${old.name}`,
-          hint: `Update directorate-agent on ${old.name}.`,
-        },
-      ];
     const other = spec.identities
       .slice(0, place)
       .find((one) => one.directories?.some((name) => directories.includes(name)));

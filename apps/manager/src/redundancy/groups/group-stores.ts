@@ -1,7 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import type { DocumentSections } from '#libs/contracts';
 import { DomainError, type FieldFault } from '#libs/errors';
-import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import type { StoreUser } from '../../storage/stores/store-users.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { candidatesOf, type Group, type GroupSpec, type Identity } from './group.js';
@@ -40,11 +39,7 @@ export async function addStoreSections(
   return sections;
 }
 
-export async function storeFaults(
-  tx: EntityManager,
-  spec: GroupSpec,
-  machines: readonly ViewedMachine[],
-): Promise<FieldFault[]> {
+export async function storeFaults(tx: EntityManager, spec: GroupSpec): Promise<FieldFault[]> {
   const names = await readStoreNames(tx);
   return spec.identities.flatMap((identity, place): FieldFault[] => {
     if (identity.store === undefined) return [];
@@ -54,14 +49,6 @@ export async function storeFaults(
       const hint = "A preloaded standby would write to the holder's files. Turn preloading off.";
       return [{ pointer, message: 'cannot be used in a preloaded group', hint }];
     }
-    return machines
-      .filter(
-        ({ id, sections = [] }) => candidatesOf(spec, identity).includes(id) && !sections.includes('identityStores'),
-      )
-      .map(({ name }) => ({
-        pointer,
-        message: `cannot be used by the agent of ${name}`,
-        hint: `Update directorate-agent on ${name}.`,
-      }));
+    return [];
   });
 }

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { IDENTITY_CHECKS_VERSION, type IdentityHealth, type MachineState, SYNC_MINUTES } from '#libs/contracts';
+import { type IdentityHealth, type MachineState, SYNC_MINUTES } from '#libs/contracts';
 import type { FieldFault } from '#libs/errors';
 import type { SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
@@ -50,15 +50,13 @@ export class GroupViews {
   }
 
   private seen({ machines }: SectionContext, documents?: ReadonlyMap<string, MachineState>): SeenNode[] {
-    return machines.map(({ id, name, addresses, routedNetworks = [], messages }) => {
+    return machines.map(({ id, name, addresses, routedNetworks = [] }) => {
       const seen = this.observations.getLatest(id);
-      const isTooOldForChecks = messages < IDENTITY_CHECKS_VERSION;
       return {
         id,
         name,
         addresses,
         routedNetworks,
-        isTooOldForChecks,
         firewallRules: documents?.get(id)?.sections?.firewall?.rules,
         report: isFresh(seen, this.clock.now()) ? seen.report : null,
       };

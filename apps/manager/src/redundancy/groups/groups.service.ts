@@ -77,7 +77,7 @@ export class RedundancyGroups extends KindObjects<Row, RedundancyGroupSpecPatch>
     const managerAddresses = this.manager.list().filter(({ address }) => !aliases.has(address));
     const faults = [
       ...specFaults(spec, { ...context, managerAddresses, others }),
-      ...(await storeFaults(tx, spec, context.machines)),
+      ...(await storeFaults(tx, spec)),
       ...this.groupViews.sourceFaults(spec, present, context),
     ];
     if (faults.length > 0) throw invalidInput(faults);

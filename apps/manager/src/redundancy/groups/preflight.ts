@@ -6,8 +6,6 @@ import { type GroupSpec, type Identity, nodesOf, substitutesOf } from './group.j
 import { prefixLengthFor } from './networks.js';
 
 export interface SeenNode extends Pick<ViewedMachine, 'id' | 'name' | 'addresses' | 'routedNetworks'> {
-  /** True if its agent is from before identities had health checks. */
-  readonly isTooOldForChecks?: boolean;
   /** Undefined while the cluster's firewall is off. */
   readonly firewallRules?: readonly Pick<TrafficRule, 'kind' | 'ports'>[] | undefined;
   /** Null if the node is not reporting. */
@@ -62,11 +60,7 @@ export function preflight(spec: GroupSpec, members: readonly SeenNode[]): GroupC
   return [
     check('nodes', [...gone, ...silent.map(({ name }) => `${name} does not report.`)], []),
     check('network', [...ofCandidates(lackOfNetworks), ...ofCandidates(lackOfFirewallRules)], []),
-    check(
-      'services',
-      [...ofCandidates(lackOfServices), ...ofCandidates(lackOfDirectories), ...ofCandidates(lackOfChecks)],
-      silent,
-    ),
+    check('services', [...ofCandidates(lackOfServices), ...ofCandidates(lackOfDirectories)], silent),
     check('processors', replacements.flatMap(lackOfProcessors), unmeasured),
     check(
       'memory',
@@ -132,11 +126,6 @@ const lackOfServices = ({ name, report }: SeenNode, { services }: Identity): str
   services
     .filter((service) => report?.services.every((own) => own.name !== service) === true)
     .map((service) => `${name} has no service ${service} in its catalogue.`);
-
-const lackOfChecks = ({ name, isTooOldForChecks }: SeenNode, { health }: Identity): string[] =>
-  health !== undefined && isTooOldForChecks === true
-    ? [`${name} runs no health checks until its directorate-agent is updated.`]
-    : [];
 
 const lackOfProcessors = ({ regular, substitute }: Replacement): string[] =>
   substitute.processors < regular.processors

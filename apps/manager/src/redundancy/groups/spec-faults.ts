@@ -38,7 +38,7 @@ export function specFaults(spec: GroupSpec, around: Surroundings): FieldFault[] 
         ),
       ),
     ]),
-    ...dataFaults(spec, around.machines),
+    ...dataFaults(spec),
     ...standbyIds.flatMap((id, place) =>
       at(`/spec/standbyIds/${place}`, nodeRefusal(id, identities.length + place, spec, around)),
     ),
@@ -57,19 +57,17 @@ function nameRefusal(identity: Identity, { identities }: GroupSpec, { others }: 
 function nodeRefusal(id: string, place: number, group: GroupSpec, { machines, others }: Surroundings): Refusal {
   const machine = machines.find((one) => one.id === id);
   if (machine === undefined) return { message: 'is not a member of the cluster' };
-  const { name, messages, sections = [] } = machine;
+  const { name, sections = [] } = machine;
   if (nodesOf(group).indexOf(id) !== place)
     return { message: `names ${name} a second time`, hint: 'A node is the regular of one identity, or a standby.' };
   const other = others.find(({ spec }) => nodesOf(spec).includes(id));
   if (other !== undefined) return { message: `names ${name}, which belongs to the group ${other.name}` };
-  if (messages >= 2 && sections.length === 0)
-    return {
-      message: `names ${name}, which has not finished joining`,
-      hint: 'Send the request again after the node has joined.',
-    };
-  return sections.includes('writerRoles')
+  return sections.length > 0
     ? null
-    : { message: `names ${name}, whose agent is too old`, hint: `Update directorate-agent on ${name}.` };
+    : {
+        message: `names ${name}, which has not finished joining`,
+        hint: 'Send the request again after the node has joined.',
+      };
 }
 
 const listIdentities = (group: GroupSpec, { others }: Surroundings): Identity[] => [

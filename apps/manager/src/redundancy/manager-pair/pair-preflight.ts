@@ -31,7 +31,8 @@ function memberOf(
 ): ViewedMachine {
   const machine = machines.find(({ id }) => id === spec[field]);
   if (machine === undefined) throw unfit(field, 'is not a member of the cluster');
-  if (machine.sections?.includes('managerPair') !== true) throw unfit(field, `needs a newer agent on ${machine.name}`);
+  if (machine.sections?.includes('managerPair') !== true)
+    throw unfit(field, `names ${machine.name}, which has not finished joining`);
   return machine;
 }
 

@@ -191,7 +191,10 @@ describe('a store whose holder has lost its disk', () => {
   const fault = '/dev/sdb has failed: see dmesg.';
 
   it("is served, but not protected, while the holder uses its partner's disk", () => {
-    const snapshot = sceneOf({ kind: 'store', a: { trouble: fault, bypassedDiskFault: fault } });
+    const snapshot = sceneOf({
+      kind: 'store',
+      a: { trouble: fault, bypassedDiskFault: fault, isDiskOnlyFault: true, isServiceTrouble: true },
+    });
     const roles = roleViews(snapshot);
     expect(roles).toMatchObject([
       { state: 'active', unprotectedReasons: [`a serves mail from the other node's disk, because ${fault}`] },

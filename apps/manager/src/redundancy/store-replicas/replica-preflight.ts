@@ -116,7 +116,7 @@ export class ReplicaPreflight {
   }
 
   private obstacleOn({ id, name, sections = [] }: ViewedMachine, neededBytes: number): string | null {
-    if (!sections.includes('storeReplica')) return `The agent on ${name} is too old for replicas: update it.`;
+    if (!sections.includes('storeReplica')) return `${name} has not finished joining.`;
     const [seen, now] = [this.observations.getLatest(id), this.clock.now()];
     if (!isFresh(seen, now)) return staleReason(name, seen, now);
     if (seen.report.hasDrbd !== true) return `${name} has no DRBD: apt install --no-install-recommends drbd-utils.`;

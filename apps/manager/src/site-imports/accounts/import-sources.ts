@@ -8,7 +8,7 @@ import { Transactor } from '../../platform/database/transactor.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { importingMachine } from '../files/importing-machine.js';
 import type { NodeBackupsView } from './api/import-view.dto.js';
-import { findStore, isOutdated } from './planning/import-facts.js';
+import { findStore } from './planning/import-facts.js';
 
 const PATIENCE_MS = 20_000;
 
@@ -25,7 +25,7 @@ export class ImportSources {
 
   /** Storage nodes come first, because clients upload to the first node, and a director may have little space. */
   async list(actor: Actor): Promise<NodeBackupsView[]> {
-    const nodes = (await this.reports.readAll()).filter((node) => node.report !== null && !isOutdated(node));
+    const nodes = (await this.reports.readAll()).filter((node) => node.report !== null);
     nodes.sort((one, other) => rankForUpload(one) - rankForUpload(other));
     const answers = await Promise.allSettled(nodes.map((node) => this.listOn(actor, node)));
     return answers.flatMap((answer) => (answer.status === 'fulfilled' ? answer.value : []));
@@ -40,7 +40,6 @@ export class ImportSources {
         : nodes.find(({ name }) => name === input.node);
     if (node === undefined) throw invalidInput([{ pointer: '/node', message: 'is not a node of the cluster' }]);
     if (node.report === null) throw new DomainError('node-unreachable', node.silence);
-    if (isOutdated(node)) throw new DomainError('conflict', `Upgrade the agent on ${node.name} to release 0.4 first.`);
     return node;
   }
 

@@ -72,7 +72,7 @@ export class SiteImports {
       });
       return { node: machineName, roomBytes, ...importAnswer.parse(answer) };
     } catch (error) {
-      throw refusalOf(error, machineName);
+      throw refusalOf(error);
     }
   }
 
@@ -153,14 +153,7 @@ function encodingFor({ name, report }: ReportingNode, encoding: ZipEncoding | un
   throw new DomainError('conflict', `The agent on ${name} is too old to accept an encoding: update it.`);
 }
 
-/**
- * Converts a node's error into an API error. An agent that is too old for imports refuses the command as
- * `invalid-input`. Faults of the source have the code `import-refused`.
- */
-function refusalOf(error: unknown, machineName: string): DomainError {
-  if (error instanceof QuestionFailed && error.failureCode === 'encoding-required')
-    return new DomainError('encoding-required', error.message, { cause: error });
-  const isTooOld = error instanceof QuestionFailed && error.failureCode === 'invalid-input';
-  const reason = isTooOld ? `The agent on ${machineName} is too old to import sites: update it.` : messageOf(error);
-  return new DomainError('conflict', reason, { cause: error });
+function refusalOf(error: unknown): DomainError {
+  const needsEncoding = error instanceof QuestionFailed && error.failureCode === 'encoding-required';
+  return new DomainError(needsEncoding ? 'encoding-required' : 'conflict', messageOf(error), { cause: error });
 }

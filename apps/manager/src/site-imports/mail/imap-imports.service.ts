@@ -4,7 +4,6 @@ import { DomainError } from '#libs/errors';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
-import { MailboxTools } from '../../mail/mailboxes/mailbox-tools.js';
 import { readMailObjects } from '../../mail/model/site-mail.js';
 import { Mailboxes } from '../../mail/objects/mailboxes.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -16,13 +15,14 @@ import { applyImport } from '../cpanel/apply-import.js';
 import { assertSiteIsIdle } from '../model/open-imports.js';
 import type { FetchMail } from './imap-imports.dto.js';
 import { readLoginList } from './login-list.js';
+import { MailConditions } from '../../mail/status/mail-conditions.js';
 
 /** Has the node that serves mail copy the messages of other IMAP accounts into mailboxes of a site. */
 @Injectable()
 export class ImapImports {
   constructor(
     private readonly sites: SitesService,
-    private readonly tools: MailboxTools,
+    private readonly conditions: MailConditions,
     private readonly mailboxes: Mailboxes,
     private readonly changes: ChangesService,
     private readonly operations: OperationsService,
@@ -42,7 +42,7 @@ export class ImapImports {
       throw new DomainError('conflict', `The site ${site.name} has no mailbox for ${namesIn(missing)}.`, {
         hint: 'Add the mailboxes first, or have them added with their former passwords (--add).',
       });
-    const node = await this.tools.requireHolder();
+    const node = await this.conditions.requireHolder();
     const payload: ImapFetch = {
       siteId,
       host,

@@ -1,14 +1,14 @@
 import { ApiProperty } from '@nestjs/swagger';
 
-export const PAGE_CACHE_STATES = ['off', 'on', 'partial', 'unused'] as const;
+export const PAGE_CACHE_STATES = ['off', 'on', 'unused'] as const;
 export type PageCacheState = (typeof PAGE_CACHE_STATES)[number];
 
 export class PageCacheStatusView {
-  /** `partial`: the cache is switched on, but only some app servers use it. `unused`: none of them does. */
+  /** `unused`: the cache is switched on, but the site's other settings rule it out. */
   @ApiProperty({ enum: PAGE_CACHE_STATES, enumName: 'PageCacheState' })
   state!: PageCacheState;
 
-  /** Why the state is `partial` or `unused`. Empty otherwise. */
+  /** Why the state is `unused`. Empty otherwise. */
   reason!: string;
 
   /** The requests for pages since the start of yesterday (UTC), while the cache was in use. Updated every minute. */

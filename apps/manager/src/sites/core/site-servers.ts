@@ -1,13 +1,10 @@
 import { Injectable } from '@nestjs/common';
-import { messagesVersionOf } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import { ServedSites } from './site-status.js';
-
-const SANDBOXES_SINCE = 4;
 
 /** Finds the app servers that can work in a site's sandbox. */
 @Injectable()
@@ -33,11 +30,8 @@ export class SiteServers {
       );
     const serving = reporting.filter(({ id }) => nodes.some((node) => node.nodeId === id && node.state === 'serving'));
     if (serving.length === 0) throw new DomainError('conflict', `No app server can ${task}. ${reason}`);
-    const able = serving.filter(({ report }) => messagesVersionOf(report?.agentVersion) >= SANDBOXES_SINCE);
-    if (able.length === 0)
-      throw new DomainError('conflict', `The agents of the app servers are too old to ${task}: update them.`);
     return machines
-      .filter(({ id }) => able.some((node) => node.id === id))
+      .filter(({ id }) => serving.some((node) => node.id === id))
       .toSorted((one, other) => Number(one.isInMaintenance) - Number(other.isInMaintenance));
   }
 }

@@ -84,9 +84,8 @@ export class SiteServices {
     const own = new Set((await readAddresses(tx, 'virtual-ip')).map(({ address }) => address));
     const isNear = (address: string): boolean => familyOf(address) === familyOf(virtualIp) && !own.has(address);
     const nodes = machines.filter(({ roles, addresses }) => roles.includes('app-server') && addresses.some(isNear));
-    const canMark = machines.every(({ roles, messages }) => !roles.includes('director') || messages >= 2);
     const templates: TemplateName[] =
-      missing.http && missing.https && canMark
+      missing.http && missing.https
         ? ['web']
         : [
             ...(missing.http ? ['http' as const] : []),

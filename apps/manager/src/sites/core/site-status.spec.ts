@@ -9,9 +9,9 @@ const SITE = { id: 'S', state: 'active', storeId: 'main', name: 'shop' } as cons
  * A node with this report about the site. null means that the node is silent, undefined that it does not mention the
  * site.
  */
-function node(name: string, state: ObservedSite['state'] | null | undefined, sections = ['sites']): ReportingNode {
+function node(name: string, state: ObservedSite['state'] | null | undefined): ReportingNode {
   const sites = state === undefined ? [] : [{ id: 'S', state, detail: `It is ${state ?? ''}.`, since: '' }];
-  const report = state === null ? null : ({ sections, sites } as unknown as MachineReport);
+  const report = state === null ? null : ({ sites } as unknown as MachineReport);
   return { id: name, name, roles: ['app-server'], report, silence: state === null ? `${name} is silent.` : '' };
 }
 
@@ -22,7 +22,6 @@ describe(ServedSites.name, () => {
     ['degraded', 'Not served by b: b is silent.', [node('a', 'serving'), node('b', null)]],
     ['down', 'Not served by a: a has not set up the site yet.', [node('a', undefined)]],
     ['unknown', 'Not served by a: a is silent.', [node('a', null)]],
-    ['unknown', 'Not served by a: The agent on a is too old for sites: update it.', [node('a', undefined, [])]],
     ['down', 'No node has the role app-server.', []],
   ])('is %s: %s', (state, reason, machines) => {
     expect(new ServedSites(machines).readCondition(SITE)).toMatchObject({ state, reason });

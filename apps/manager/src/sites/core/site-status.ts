@@ -1,5 +1,5 @@
 import type { ObservedState } from '#libs/domain';
-import { type ReportingNode, supportsSection } from '../../fleet/node-reports/reports.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { ServingState, SiteNodeView } from './site.dto.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import type { NodeAddress } from '../../fleet/machine-documents/cluster-view.js';
@@ -76,8 +76,6 @@ export class ServedSites {
       const seen = sites.get(id);
       if (machine.report === null) return toView('unknown', machine.silence);
       if (seen !== undefined) return toView(seen.state, seen.detail, seen.since);
-      if (!supportsSection(machine, 'sites'))
-        return toView('unknown', `The agent on ${machine.name} is too old for sites: update it.`);
       if (machine.siteIds?.has(id) === true) return toView('serving', 'is served');
       const { sitesOmitted = 0, sitesHash } = machine.report;
       if (sitesHash !== undefined && machine.siteIds === undefined)

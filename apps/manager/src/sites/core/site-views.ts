@@ -8,7 +8,7 @@ import { type CertificateRecord, usesAutomaticHttps } from '../../https/model/au
 import { siteHttpsStatusOf } from '../../https/model/https-status.js';
 import { readCertificateRecords, readThumbprint } from '../../https/model/read-certificates.js';
 import { SiteMoveRepository } from '../../storage/model/site-move.repository.js';
-import { findCacheSupport, toPageCacheStatus } from './page-cache-status.js';
+import { toPageCacheStatus } from './page-cache-status.js';
 import { readCacheCounts } from '../model/cache-counts.js';
 import { PhpReports } from '../php/php-reports.js';
 import { showRequestSettings } from '../request-rules/request-settings.js';
@@ -103,7 +103,6 @@ export class SiteViews {
     );
     const siteIds = sites.map(({ id }) => id);
     const backups = Map.groupBy(await readBackupTimes(this.transactor.reader, siteIds), ({ siteId }) => siteId);
-    const cacheSupport = findCacheSupport(machines);
     const cachedIds = sites.filter(({ usesPageCache }) => usesPageCache).map(({ id }) => id);
     const cacheCounts = await readCacheCounts(this.transactor.reader, cachedIds, this.clock.now());
     const hasAuthority = (await readThumbprint(this.transactor.reader)) !== null;
@@ -161,7 +160,7 @@ export class SiteViews {
           publicAddresses: book.listPublished(virtualIp),
           nodes: [...condition.nodes],
           php: { ...phpReports.readStatus(id), restartedAt: site.phpRestartedAt },
-          pageCache: toPageCacheStatus(site, cacheSupport, cacheCounts.get(id)),
+          pageCache: toPageCacheStatus(site, cacheCounts.get(id)),
           usedBytes,
           usedFiles,
           isSuspendedWithAccount: site.isSuspendedWithAccount,

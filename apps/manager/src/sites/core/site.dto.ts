@@ -357,10 +357,7 @@ export class SiteSpecView {
   state!: SiteState;
 }
 
-/**
- * `waiting`: the node has not set up the site yet. `unknown`: the node does not report, or its agent is too old for
- * sites.
- */
+/** `waiting`: the node has not set up the site yet. `unknown`: the node does not report. */
 export const SERVING_STATES = ['serving', 'suspended', 'paused', 'failed', 'waiting', 'unknown'] as const;
 export type ServingState = (typeof SERVING_STATES)[number];
 

@@ -321,7 +321,7 @@ export class SitesService {
     const taken: string[] = [];
     for (const one of claims) taken.push(...(await one.enforce(tx, (domain) => `${at(indexOf(domain))}/spec/domains`)));
     for (const [index, { spec }] of inputs.entries())
-      await assertServable({ tx, reports: this.reports }, DEFAULT_PHP_COLUMNS, spec, at(index));
+      await assertServable(this.reports, DEFAULT_PHP_COLUMNS, spec, at(index));
     const sites = await this.rows.add(tx, actor, inputs, at, claim, id);
     await assertNoNestedMailDomain(tx, sites.flatMap(listServedDomains));
     const advice = [...taken, ...(await this.adviceFor(tx, actor, terms, sites))];
@@ -406,7 +406,7 @@ export class SitesService {
     site.quotaBytes = spec.quotaBytes ?? site.quotaBytes;
     site.quotaFiles = spec.quotaFiles ?? site.quotaFiles;
     site.php = spec.php ?? site.php;
-    await assertServable({ tx, reports: this.reports }, site, spec, '');
+    await assertServable(this.reports, site, spec, '');
     Object.assign(site, mergePhpSpec(site, spec));
     site.requestSettings = mergeRequestSettings(site.requestSettings, spec.requestSettings, site.domains, '');
     site.keepsFilesOpen = spec.keepsFilesOpen ?? site.keepsFilesOpen;

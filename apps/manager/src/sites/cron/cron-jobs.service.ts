@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { findNextRun, messagesVersionOf } from '#libs/contracts';
+import { findNextRun } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
@@ -11,9 +11,6 @@ import { SiteObjects } from '../objects/site-objects.js';
 import { cronJobApi, type CronJobStatusView } from './cron-job.dto.js';
 import { type CronJob, type CronJobSpec, scheduledSinceOf, timingOf } from './cron-job.js';
 import { readLastRuns } from './cron-runs.js';
-
-/** The first version of the messages whose agents run cron jobs. */
-const CRON_MESSAGES_VERSION = 3;
 
 /** Manages the cron jobs of sites. The app servers run them without the manager. */
 @Injectable()
@@ -31,7 +28,7 @@ export class CronJobs extends SiteObjects<CronJob> {
       title: 'Request a run of a cron job',
       work: async (tx) => {
         const job = await this.lock(tx, actor, id, { kind: 'any' });
-        const obstacle = findObstacle(await this.readSite(tx, job), await hasCronNode(tx));
+        const obstacle = findObstacle(await this.readSite(tx, job), await hasAppServer(tx));
         if (obstacle !== null) throw new DomainError('conflict', `The cron job ${job.name} cannot run. ${obstacle}`);
         const request = { runRequestedAt: this.services.clock.now().toISOString() };
         job.runtime = { ...job.runtime, ...request };
@@ -72,7 +69,7 @@ export class CronJobs extends SiteObjects<CronJob> {
       transactor.reader,
       jobs.map(({ id }) => id),
     );
-    const hasNode = await hasCronNode(transactor.reader);
+    const hasNode = await hasAppServer(transactor.reader);
     return ({ id, spec, runtime: { runRequestedAt } }, site) => {
       const blockedBy = findObstacle(site, hasNode);
       return {
@@ -87,13 +84,10 @@ export class CronJobs extends SiteObjects<CronJob> {
 
 function findObstacle({ name, state }: OwningSite, hasNode: boolean): string | null {
   if (state !== 'active') return `The site ${name} is ${state}.`;
-  return hasNode ? null : 'No app server has an agent of release 0.3 or later, which cron jobs need.';
+  return hasNode ? null : 'No node has the role app-server.';
 }
 
-async function hasCronNode(tx: EntityManager): Promise<boolean> {
-  const agents = await rowsOf<{ version: string | null }>(
-    tx,
-    `SELECT DISTINCT facts ->> 'agentVersion' AS version FROM machine WHERE state = 'member' AND 'app-server' = ANY (roles)`,
-  );
-  return agents.some(({ version }) => messagesVersionOf(version) >= CRON_MESSAGES_VERSION);
+async function hasAppServer(tx: EntityManager): Promise<boolean> {
+  const sql = `SELECT FROM machine WHERE state = 'member' AND 'app-server' = ANY (roles) LIMIT 1`;
+  return (await rowsOf(tx, sql)).length > 0;
 }

@@ -20,7 +20,7 @@ const machine = (name: string, roles: MachineRole[], ...addresses: string[]): Vi
   name,
   roles,
   agentPort: 7480,
-  messages: 2,
+  messages: 4,
   isInMaintenance: false,
   addresses: addresses.map((address) => ({ address, prefixLength: address.includes(':') ? 64 : 24 })),
 });
@@ -113,17 +113,13 @@ describe(hostingSections.name, () => {
     expect(hostingSections({ ...VIEW, machines: [NODE] }).get(NODE.id)?.mounts).toEqual([]);
   });
 
-  it.each([
-    ['kept', 3, true],
-    ['arriving', 3, true],
-    ['kept', 2, undefined],
-  ] as const)('marks the %s copy only for an agent that reads the mark (version %i)', (state, messages, isCopy) => {
+  it.each(['kept', 'arriving'] as const)('marks the %s copy', (state) => {
     const other = store({ id: idOf('second'), name: 'second', fsid: 8 });
     const copies = [{ name: 'shop', uid: 30_000, storeId: other.id, state, since: new Date(0), until: null }];
-    const machines = [{ ...FILER, messages }];
+    const machines = [FILER];
     const sections = hostingSections({ ...VIEW, stores: [store(), other], machines, moving: { moves: [], copies } });
     const { stores = [] } = documentSections.parse(sections.get(FILER.id));
-    expect(stores.map(({ folders }) => folders.map((folder) => folder.isCopy))).toEqual([[undefined], [isCopy]]);
+    expect(stores.map(({ folders }) => folders.map((folder) => folder.isCopy))).toEqual([[undefined], [true]]);
   });
 
   it.each([
@@ -133,7 +129,7 @@ describe(hostingSections.name, () => {
     ['released', null, [], [{ name: 'shop', uid: 30_000 }]],
   ] as const)('has only a copy that the site left locked and checked (%s until %s)', (state, until, marks, purged) => {
     const copies = [{ name: 'shop', uid: 30_000, storeId: idOf('main'), state, since: new Date(5000), until }];
-    const machines = [{ ...FILER, messages: 4 }];
+    const machines = [FILER];
     const sections = hostingSections({ ...VIEW, sites: [], machines, moving: { moves: [], copies } });
     const [kept] = documentSections.parse(sections.get(FILER.id)).stores ?? [];
     expect([kept?.folders.map(({ isOldCopy }) => ({ isOldCopy })), kept?.purged]).toEqual([marks, purged]);
@@ -174,7 +170,7 @@ describe(hostingSections.name, () => {
 
 describe('the app servers that hold a replicated store', () => {
   const copyOn = ({ id }: ViewedMachine) => ({ nodeId: id, device: null, linkAddress: '10.0.0.1' });
-  function build(change: Partial<Replica>, messages = 3) {
+  function build(change: Partial<Replica>) {
     const replica: Replica = {
       id: idOf('replica'),
       phase: 'wanted',
@@ -187,7 +183,6 @@ describe('the app servers that hold a replicated store', () => {
     };
     const machines = [FILER, NODE].map((one): ViewedMachine => ({
       ...one,
-      messages,
       roles: ['storage', 'app-server'],
       sections: ['storeReplica'],
     }));
@@ -203,8 +198,7 @@ describe('the app servers that hold a replicated store', () => {
     expect(sections?.stores?.[0]?.clients).toContainEqual({ address: '10.0.0.30', isStore: false });
   });
 
-  it('are refused with an old agent, with IPv6, and while the first replica starts', () => {
-    expect(() => build({}, 2)).toThrow('role app-server');
+  it('are refused with IPv6, and while the first replica starts', () => {
     expect(() => build({ address: 'fd00::35' })).toThrow('role app-server');
     expect(() => build({ holderId: null })).toThrow('role app-server');
     expect(build({ holderId: null, formerId: idOf('former') })?.storeReplica?.isFounder).toBe(true);

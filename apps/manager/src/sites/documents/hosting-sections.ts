@@ -22,7 +22,6 @@ import { isCopied, isPaused, type SiteCopyRow, type SiteMove } from '../../stora
 import type { SiteEntity } from '../model/site.entity.js';
 import { applyRestoreHolds, type RestoreHold } from '../model/restore-holds.js';
 import { selectNodeLimits } from '../model/site-totals.js';
-import { withholdProtectedSites } from '../request-rules/request-rules.js';
 import { isOn, hostNodeIdOf, livingReplica } from '../../storage/model/replica.js';
 import type { StoreEntity } from '../../storage/model/store.entity.js';
 import type { StoreUser } from '../../storage/stores/store-users.js';
@@ -87,19 +86,12 @@ export function hostingSections(view: HostingView): Map<string, DocumentSections
         {
           ...(kept.length === 0
             ? {}
-            : { stores: kept.map((store) => asCopyOn(machine.id, keptStore(store, machine, view), store)) }),
+            : { stores: kept.map((store) => asCopyOn(machine.id, keptStore(store, view), store)) }),
           ...replicaSection(machine, kept, machines, used),
           ...(used.length > 0 ? { mounts: used.flatMap((store) => mountedStore(store, machine, view)) } : {}),
           ...(isServer
             ? {
-                sites: sitesSectionOf(
-                  machine,
-                  withholdProtectedSites(
-                    applyRestoreHolds(served, view.restoreHolds, machine.messages),
-                    machine.messages,
-                  ),
-                  view,
-                ),
+                sites: sitesSectionOf(machine, applyRestoreHolds(served, view.restoreHolds, machine.messages), view),
               }
             : {}),
           ...(copies.length === 0 ? {} : { copies }),
@@ -122,7 +114,6 @@ const holdForRecovery = (site: ServedSite): ServedSite => ({
 function chooseQuotaNode(machines: readonly ViewedMachine[]): ViewedMachine | undefined {
   const servers = machines.filter(({ roles }) => roles.includes('app-server'));
   const able = servers.filter(({ sections }) => sections?.includes('externalQuotas'));
-  // If all agents are too old, the status of the first node says so.
   return able.find(({ isInMaintenance }) => !isInMaintenance) ?? able[0] ?? servers[0];
 }
 
@@ -154,21 +145,17 @@ function sitesSectionOf(machine: ViewedMachine, served: ServedSite[], view: Host
 const usesStore = ({ id, roles }: ViewedMachine, { name }: StoreEntity, { users = [] }: HostingView): boolean =>
   roles.includes('app-server') || users.some(({ nodeId, store }) => nodeId === id && store === name);
 
-function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): KeptStore {
+function keptStore(store: StoreEntity, view: HostingView): KeptStore {
   const { sites, purged, machines, borrowed, moving = NO_MOVES } = view;
   const { id, name, fsid, device, sizeBytes } = store;
   const clients = machines
-    .filter(
-      (machine) => !isOn(store, machine.id) || (usesStore(machine, store, view) && mountsOwnExport(machine, store)),
-    )
+    .filter((machine) => !isOn(store, machine.id) || (usesStore(machine, store, view) && mountsOwnExport(store)))
     .filter((machine) => usesStore(machine, store, view) || machine.roles.includes('storage'))
     .flatMap((machine) => ownAddresses(machine, borrowed).map((address) => ({ address, isStore: false })));
   const lostNames = new Set(view.recoveries?.find((one) => one.id === id)?.items.map((item) => item.name));
   const gone = [
     ...purged.filter(({ storeId }) => storeId === id).map(({ name: folder, uid }) => ({ name: folder, uid })),
-    ...moving.copies
-      .filter(({ storeId, state }) => storeId === id && state === 'released')
-      .map((copy) => releasedDirectory(copy, host)),
+    ...moving.copies.filter(({ storeId, state }) => storeId === id && state === 'released').map(releasedDirectory),
   ];
   return {
     id,
@@ -178,7 +165,7 @@ function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): 
     backing: device === null ? { kind: 'image', sizeBytes: sizeBytes ?? 0 } : { kind: 'device', path: device },
     folders: [
       ...sites.filter(({ storeId }) => storeId === id).map(siteDirectory),
-      ...copiedDirectories(store, host, view),
+      ...copiedDirectories(store, view),
       ...(view.mailQueue?.storeId === id ? [queueDirectory(view.mailQueue.uid)] : []),
     ].map((folder) => (lostNames.has(folder.name) ? { ...folder, awaitsRecovery: true } : folder)),
     ...(gone.length === 0 ? {} : { purged: gone }),
@@ -186,13 +173,10 @@ function keptStore(store: StoreEntity, host: ViewedMachine, view: HostingView): 
 }
 
 /** Only a copy that its site has left has an `until`. The copy of an unfinished move is deleted without a check. */
-const releasedDirectory = (
-  { name, uid, since, until }: SiteCopyRow,
-  host: ViewedMachine,
-): NonNullable<KeptStore['purged']>[number] => ({
+const releasedDirectory = ({ name, uid, since, until }: SiteCopyRow): NonNullable<KeptStore['purged']>[number] => ({
   name,
   uid,
-  ...(until !== null && host.messages >= 4 ? { movedAt: since.toISOString() } : {}),
+  ...(until !== null ? { movedAt: since.toISOString() } : {}),
 });
 
 /** A flood of mail that cannot be delivered must not take the space of the sites. */
@@ -207,11 +191,7 @@ const queueDirectory = (uid: number): StoreDirectory => ({
 });
 
 /** Lists the directories on this store that are copies of sites from other stores. */
-function copiedDirectories(
-  { id }: StoreEntity,
-  host: ViewedMachine,
-  { sites, stores, moving = NO_MOVES }: HostingView,
-): StoreDirectory[] {
+function copiedDirectories({ id }: StoreEntity, { sites, stores, moving = NO_MOVES }: HostingView): StoreDirectory[] {
   const storeNodes = new Map(stores.map((store) => [store.id, hostNodeIdOf(store)]));
   return moving.copies
     .filter(({ storeId, state }) => storeId === id && state !== 'released')
@@ -225,8 +205,8 @@ function copiedDirectories(
         quotaBytes,
         quotaFiles,
         state: 'present',
-        ...(host.messages >= 3 ? { isCopy: true } : {}),
-        ...(host.messages >= 4 && state === 'kept' ? { isOldCopy: true } : {}),
+        isCopy: true,
+        ...(state === 'kept' ? { isOldCopy: true } : {}),
         ...(move === undefined || machineId === null ? {} : { arrival: { copyId: move.id, machineId } }),
       };
     });
@@ -284,7 +264,7 @@ function mountedStore(store: StoreEntity, machine: ViewedMachine, view: HostingV
   const replica = livingReplica(store);
   if (replica !== null)
     return [{ id, name, source: { ...source, servers: [replica.address], version: '4.1', isFloating: true } }];
-  if (store.nodeId === machine.id && !mountsOwnExport(machine, store)) return [{ id, name, source: { kind: 'own' } }];
+  if (store.nodeId === machine.id && !mountsOwnExport(store)) return [{ id, name, source: { kind: 'own' } }];
   const storeNode = view.machines.find((other) => other.id === store.nodeId);
   const servers = storeNode === undefined ? [] : nearestFirst(storeNode, machine, view.borrowed);
   if (storeNode === undefined || servers.length === 0) return [];

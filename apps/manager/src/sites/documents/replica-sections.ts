@@ -5,9 +5,6 @@ import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.j
 import { livingReplica, type Replica } from '../../storage/model/replica.js';
 import type { StoreEntity } from '../../storage/model/store.entity.js';
 
-/** The first message version whose agents close the gate for their node's own NFS mounts. */
-const OWN_MOUNTS_SINCE = 3;
-
 /** Adapts a store's configuration for one of the store's two nodes, if the store has a replica or used to have one. */
 export function asCopyOn(machineId: string, kept: KeptStore, { replica }: StoreEntity): KeptStore {
   if (!replica) return kept;
@@ -36,9 +33,6 @@ export function replicaSection(
   const [own, other] = isFirst ? copies : [copies[1], copies[0]];
   const name = machines.find((one) => one.id === other.nodeId)?.name ?? 'gone';
   return {
-    // If the node's agent was downgraded to a release without replicas, send it no stores. The agent would otherwise
-    // mount its copy as an unreplicated store.
-    ...(machine.sections?.includes('storeReplica') === true ? {} : { stores: [] }),
     storeReplica: {
       id,
       storeId: store.id,
@@ -76,10 +70,9 @@ function assertMayServe(machine: ViewedMachine, storeName: string, replica: Repl
 }
 
 function findObstacleToServing(
-  { id, messages, roles }: ViewedMachine,
+  { id, roles }: ViewedMachine,
   { address, copies, holderId, formerId }: Replica,
 ): string | null {
-  if (messages < OWN_MOUNTS_SINCE) return 'Update its agent first.';
   // The kernel would use an IPv6 address as the source of the holder's own mount, and keep it after the address has moved.
   if (isIPv6(address)) return 'That needs a replica with an IPv4 address.';
   // Sites that use the disk directly would keep DRBD from taking it over.
@@ -94,5 +87,4 @@ function findObstacleToServing(
  * Whether a node that hosts and uses this store mounts it by NFS instead of directly. It keeps doing so after the replica
  * is removed, so that a lost partner can be replaced while the sites' files stay open.
  */
-export const mountsOwnExport = ({ messages }: ViewedMachine, { replica }: StoreEntity): boolean =>
-  Boolean(replica) && messages >= OWN_MOUNTS_SINCE;
+export const mountsOwnExport = ({ replica }: StoreEntity): boolean => Boolean(replica);

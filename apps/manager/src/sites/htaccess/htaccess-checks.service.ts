@@ -3,7 +3,6 @@ import { htaccessAnswer } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
 import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
 import type { Actor } from '../../platform/actor/actor.js';
-import { knowsPhpSettings } from '../php/php-reports.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import { SitesService } from '../core/sites.service.js';
 import type { HtaccessView } from './htaccess.dto.js';
@@ -24,11 +23,6 @@ export class HtaccessChecks {
     const { name, state, storeId } = await this.sites.get(siteId);
     if (state !== 'active') throw new DomainError('conflict', `The site ${name} is ${state}.`);
     const servers = (await this.reports.readAll()).filter(({ roles }) => roles.includes('app-server'));
-    const outdated = servers.find(({ report }) => report !== null && !knowsPhpSettings(report.agentVersion));
-    if (outdated !== undefined) {
-      const message = `The agent on ${outdated.name} is older than release 0.3, and applies no .htaccess file at all.`;
-      throw new DomainError('conflict', message, { hint: 'Update the agent.' });
-    }
     const node = servers.find(({ report }) =>
       report?.mounts?.some((mount) => mount.id === storeId && mount.state === 'mounted'),
     );

@@ -1,5 +1,4 @@
 import type { Machine } from '../../fleet/machines/machine.js';
-import { knowsPhpSettings } from '../php/php-reports.js';
 import type { Reports } from '../../fleet/node-reports/reports.js';
 
 export interface AppServer {
@@ -13,8 +12,6 @@ export function listAppServers(machines: readonly Machine[], reports: Reports): 
   return machines.flatMap((machine): AppServer[] => {
     const [node] = reports.readFor([machine]);
     if (node?.roles.includes('app-server') !== true) return [];
-    if (node.report === null) return [{ machine, obstacle: node.silence }];
-    const isCurrent = knowsPhpSettings(node.report.agentVersion);
-    return [{ machine, obstacle: isCurrent ? null : 'Its agent is older than release 0.3.' }];
+    return [{ machine, obstacle: node.report === null ? node.silence : null }];
   });
 }

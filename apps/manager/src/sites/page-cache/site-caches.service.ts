@@ -10,7 +10,6 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import { type AdvisedSite, SitesService } from '../core/sites.service.js';
 import { markPagesPurged, markProcessesEnded } from '../model/cache-times.js';
 import type { SiteEntity } from '../model/site.entity.js';
-import { describeOutdated, findCacheSupport } from '../core/page-cache-status.js';
 
 const ACTIONS = { purge: 'site.purge-cache', restart: 'site.restart-php' } as const;
 const REQUESTS_PER_MINUTE = 10;
@@ -49,12 +48,7 @@ export class SiteCaches {
 
   async restartPhp(actor: Actor, siteId: string, dryRun: boolean): Promise<ChangeResult<AdvisedSite>> {
     const site = await this.sites.getUnarchived(siteId);
-    const nodes = await this.reports.readAll();
-    const support = findCacheSupport(nodes);
-    const advice = support.outdatedNames.length === 0 ? [] : [describeOutdated(support, 'PHP is not restarted there')];
-    if (advice.length > 0 && support.outdatedNames.length === support.reportingCount)
-      throw new DomainError('conflict', advice.join(' '));
-    advice.push(...describeSurvivors(nodes));
+    const advice = describeSurvivors(await this.reports.readAll());
     const title = `Restart PHP of ${site.name}`;
     return this.send({ actor, site, dryRun, action: ACTIONS.restart, title, mark: markProcessesEnded, advice });
   }
@@ -78,7 +72,10 @@ export class SiteCaches {
 /** An agent of release 0.4 replaces only PHP itself. */
 const describeSurvivors = (nodes: readonly ReportingNode[]): string[] =>
   nodes
-    .filter(({ roles, report }) => roles.includes('app-server') && messagesVersionOf(report?.agentVersion) === 4)
+    .filter(
+      ({ roles, report }) =>
+        roles.includes('app-server') && report !== null && messagesVersionOf(report.agentVersion) < 5,
+    )
     .map(
       ({ name }) =>
         `The agent on ${name} is older than release 0.5, so the site's other processes keep running there. To end them, suspend and resume the site.`,

@@ -1,14 +1,5 @@
-import { messagesVersionOf } from '#libs/contracts';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { LimitHitView, SitePhpStatusView, UnenforcedLimitsView } from './site-php.dto.js';
-
-/** The first version of the messages whose agents run a PHP-FPM for each site. */
-export const PHP_MESSAGES_VERSION = 3;
-const SANDBOX_MESSAGES_VERSION = 4;
-
-/** Whether an agent of this release applies a site's document root, PHP settings and limits. */
-export const knowsPhpSettings = (agentVersion: string | null): boolean =>
-  messagesVersionOf(agentVersion) >= PHP_MESSAGES_VERSION;
 
 /** Indexes what the app servers report about PHP and limits. It is built once for a whole list of sites. */
 export class PhpReports {
@@ -28,14 +19,11 @@ export class PhpReports {
     const [first = [], ...others] = this.versionsByNode.values();
     this.versions = first.filter((version) => others.every((versions) => versions.includes(version)));
     this.unenforcedOn = nodes.flatMap(({ node, report }) => {
-      const reason = knowsPhpSettings(report.agentVersion)
-        ? report.php?.unenforcedBecause
-        : 'its agent is older than release 0.3';
+      const reason = report.php?.unenforcedBecause;
       return typeof reason === 'string' ? [{ node, reason }] : [];
     });
     this.unsandboxedOn = nodes.flatMap(({ node, report }) => {
-      const isOlder = messagesVersionOf(report.agentVersion) < SANDBOX_MESSAGES_VERSION;
-      const reason = isOlder ? 'its agent is older than release 0.4' : report.php?.unsandboxedBecause;
+      const reason = report.php?.unsandboxedBecause;
       return typeof reason === 'string' ? [{ node, reason }] : [];
     });
     const hits = nodes

@@ -1,9 +1,7 @@
-import type { EntityManager } from 'typeorm';
-import { messagesVersionOf, type PhpSettings } from '#libs/contracts';
-import { rowsOf } from '../../platform/database/rows-of.js';
+import type { PhpSettings } from '#libs/contracts';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { Reports } from '../../fleet/node-reports/reports.js';
-import { PHP_MESSAGES_VERSION, PhpReports } from './php-reports.js';
+import { PhpReports } from './php-reports.js';
 import { ALL_DEFAULT_LIMITS, type AllSiteLimits } from '../model/site-totals.js';
 import type { SiteLimitsSpec, SitePhpSettings } from './site-php.dto.js';
 
@@ -44,9 +42,9 @@ export function mergePhpSpec(present: PhpColumns, written: WrittenPhp): PhpColum
 
 /** Refuses a new setting that some app server could not apply. `at` points to the site. */
 export async function assertServable(
-  { tx, reports }: { readonly tx: EntityManager; readonly reports: Reports },
+  reports: Reports,
   present: PhpColumns,
-  { documentRoot = '', usesApache = false, phpSettings }: WrittenPhp,
+  { phpSettings }: WrittenPhp,
   at: string,
 ): Promise<void> {
   const version = phpSettings?.version ?? null;
@@ -57,26 +55,4 @@ export async function assertServable(
     const hint = `Install php${version}-fpm there. A node reports a new version within a minute.`;
     if (lacking.length > 0) throw invalidInput([{ pointer: `${at}/spec/phpSettings/version`, message, hint }]);
   }
-  if (documentRoot !== '' && documentRoot !== present.documentRoot)
-    await assertCurrentAgents(tx, `${at}/spec/documentRoot`, 'publish the files above the document root');
-  if (usesApache && !present.usesApache)
-    await assertCurrentAgents(tx, `${at}/spec/usesApache`, 'publish the files that an .htaccess protects');
-}
-
-/** Refuses a setting while an app server's agent is older than the release that reads `messagesVersion`. */
-export async function assertCurrentAgents(
-  tx: EntityManager,
-  pointer: string,
-  harm: string,
-  messagesVersion: number = PHP_MESSAGES_VERSION,
-): Promise<void> {
-  const agents = await rowsOf<{ name: string; version: string | null }>(
-    tx,
-    `SELECT name, facts ->> 'agentVersion' AS version FROM machine WHERE state = 'member' AND 'app-server' = ANY (roles)`,
-  );
-  const outdated = agents.filter((agent) => messagesVersionOf(agent.version) < messagesVersion).map(({ name }) => name);
-  if (outdated.length === 0) return;
-  const message = `needs an agent of release 0.${messagesVersion} or later on ${outdated.join(', ')}`;
-  const hint = `Update the agent first. An older agent would ${harm}.`;
-  throw invalidInput([{ pointer, message, hint }]);
 }

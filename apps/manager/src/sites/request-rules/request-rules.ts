@@ -21,9 +21,6 @@ export interface ProtectedDirectory extends SiteObjectEntity {
   spec: SpecOf<KindOf<'protected-directory'>>;
 }
 
-/** The first version of the messages whose agents ask for the passwords of directories. */
-export const PASSWORDS_MESSAGES_VERSION = 4;
-
 function requireValue(field: string, input: RuleInput): string {
   if ('value' in input) return input.value;
   throw invalidInput([{ pointer: `/spec/${field}`, message: input.refusal }]);
@@ -71,13 +68,3 @@ export async function readServedRequestRules(
   }
   return fields;
 }
-
-/** An agent that ignores passwords would publish the protected directories, so it gets these sites as suspended. */
-export const withholdProtectedSites = (served: ServedSite[], messagesVersion: number): ServedSite[] =>
-  messagesVersion >= PASSWORDS_MESSAGES_VERSION || served.every((site) => site.protectedDirectories === undefined)
-    ? served
-    : served.map(({ protectedDirectories, ...site }) =>
-        protectedDirectories === undefined
-          ? site
-          : { ...site, state: 'suspended', ...(site.state === 'paused' ? { isMoving: true } : {}) },
-      );

@@ -12,9 +12,7 @@ import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { SEALED } from '../../platform/secrets/seal-mark.js';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { SiteObjects } from '../objects/site-objects.js';
-import { assertCurrentAgents } from '../php/php-spec.js';
 import {
-  PASSWORDS_MESSAGES_VERSION,
   type ProtectedDirectory,
   readProtectedDirectories,
   toServedDirectory,
@@ -62,8 +60,6 @@ export class ProtectedDirectories extends SiteObjects<ProtectedDirectory> {
     const isSame = hash && password && matchesDirectoryPassword(password, hash);
     const spec = await super.completeSpec(tx, isSame ? others : written, present, row);
     await assertOnlyLogin(tx, row, spec);
-    if (present === null)
-      await assertCurrentAgents(tx, '/spec/path', 'serve the directory without a password', PASSWORDS_MESSAGES_VERSION);
     return spec;
   }
 

@@ -1,9 +1,6 @@
-import { messagesVersionOf, type UploadProtocol } from '#libs/contracts';
+import type { UploadProtocol } from '#libs/contracts';
 import { combineConditions, type ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
-import { type ReportingNode, supportsSection } from '../../fleet/node-reports/reports.js';
-
-/** Whether an agent of this release offers shells and runs commands for sites. */
-export const knowsShells = (agentVersion: string): boolean => messagesVersionOf(agentVersion) >= 4;
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 
 /** Judges the servers of these protocols on all app servers. Only a fresh report can make them `up`. */
 export function judgeUploadServers(
@@ -20,9 +17,6 @@ function judgeServer(node: ReportingNode, protocol: UploadProtocol): ServerCondi
   const { name, report, silence } = node;
   const title = protocol.toUpperCase();
   if (report === null) return { state: 'unknown', reason: silence };
-  if (!supportsSection(node, 'uploads') || (protocol === 'ssh' && !knowsShells(report.agentVersion))) {
-    return { state: 'down', reason: `The agent on ${name} is too old for ${title}: update it.` };
-  }
   const server = report.uploadServers?.find((one) => one.protocol === protocol);
   if (server === undefined) return { state: 'unknown', reason: `${name} has not started its ${title} server yet.` };
   return server.fault === null

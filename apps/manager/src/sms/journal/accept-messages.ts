@@ -10,8 +10,6 @@ import { withArrayLiterals } from './array-literals.js';
 export interface Writer {
   readonly machineId: string;
   readonly epoch: number;
-  /** Not set for a gateway of release 0.2, which would send a message without its options. */
-  readonly knowsOptions?: boolean;
 }
 
 /** The gateway's epoch has ended, and its messages were released to other gateways. */

@@ -6,9 +6,7 @@ import { partOf } from './message-rows.js';
 type Claim = Extract<JournalRequest, { verb: 'claim' }>;
 
 const IS_OPEN = `EXISTS (SELECT FROM sms.gateway WHERE machine_id = $1 AND epoch = $2 AND is_open)`;
-/** `knowsOptions` is the parameter that says whether the gateway can send messages with options. */
-const isFree = (knowsOptions: string): string =>
-  `state = 'queued' AND epoch IS NULL AND expires_at > now() AND (options IS NULL OR ${knowsOptions})`;
+const IS_FREE = `state = 'queued' AND epoch IS NULL AND expires_at > now()`;
 /** The manager hands its alarms to a gateway. It stores all its other messages itself. */
 const IS_ALARM = `(via = 'manager' AND (history[1]).machine_id IS NOT NULL)`;
 const COLUMNS = `message.id, account_id AS "accountId", class, sender AS "from", recipient AS "to", body AS text, encoding,
@@ -20,7 +18,7 @@ const COLUMNS = `message.id, account_id AS "accountId", class, sender AS "from",
 const CLAIM = `WITH taken AS (
     SELECT free.id FROM unnest($3::text[], $4::text[], $5::int[]) AS wanted (link_id, least, most)
     CROSS JOIN LATERAL (
-      SELECT id FROM sms.message WHERE ${isFree('$7')} AND link_id = wanted.link_id AND class >= wanted.least
+      SELECT id FROM sms.message WHERE ${IS_FREE} AND link_id = wanted.link_id AND class >= wanted.least
       ORDER BY class DESC, id LIMIT wanted.most FOR UPDATE SKIP LOCKED) free
     WHERE ${IS_OPEN})
   UPDATE sms.message SET state = 'sending', epoch = $2, claim = $6, attempts = attempts + 1,
@@ -30,12 +28,12 @@ const CLAIM = `WITH taken AS (
 
 /** Claims messages that need a link. They stay queued, but belong to this gateway until it has routed them. */
 const CLAIM_UNROUTED = `WITH due AS (
-    SELECT id FROM sms.message WHERE ${isFree('$6')} AND link_id IS NULL AND due_at <= now() AND ${IS_OPEN}
+    SELECT id FROM sms.message WHERE ${IS_FREE} AND link_id IS NULL AND due_at <= now() AND ${IS_OPEN}
     ORDER BY due_at LIMIT $3 FOR UPDATE SKIP LOCKED),
   stuck AS (
     SELECT free.id FROM unnest($4::text[]) AS troubled (link_id)
     CROSS JOIN LATERAL (
-      SELECT id FROM sms.message WHERE ${isFree('$6')} AND link_id = troubled.link_id
+      SELECT id FROM sms.message WHERE ${IS_FREE} AND link_id = troubled.link_id
       ORDER BY class DESC, id LIMIT $3 FOR UPDATE SKIP LOCKED) free
     WHERE ${IS_OPEN}),
   taken AS (SELECT id FROM due UNION ALL SELECT id FROM stuck)
@@ -46,7 +44,7 @@ type Row = Omit<ClaimedMessage, 'part' | 'validForMs' | 'epoch'> & { part: strin
 
 /** Assigns queued messages to a gateway, skipping rows that other gateways are claiming at the same time. */
 export async function claimMessages(pool: pg.Pool, writer: Writer, claim: Claim): Promise<ClaimedMessage[]> {
-  const { machineId, epoch, knowsOptions = false } = writer;
+  const { machineId, epoch } = writer;
   const { links, unrouted, troubled, call } = claim;
   const taken: Row[] = [];
   if (links.length > 0) {
@@ -54,12 +52,12 @@ export async function claimMessages(pool: pg.Pool, writer: Writer, claim: Claim)
     const { rows } = await pool.query<Row>({
       name: 'sms-claim',
       text: CLAIM,
-      values: [machineId, epoch, ...wanted, call, knowsOptions],
+      values: [machineId, epoch, ...wanted, call],
     });
     taken.push(...rows);
   }
   if (unrouted > 0) {
-    const values = [machineId, epoch, unrouted, troubled, call, knowsOptions];
+    const values = [machineId, epoch, unrouted, troubled, call];
     const { rows } = await pool.query<Row>({ name: 'sms-claim-unrouted', text: CLAIM_UNROUTED, values });
     taken.push(...rows);
   }

@@ -8,7 +8,6 @@ type News = Extract<JournalReply, { news: string }>['news'];
 /** A gateway whose epoch is open, connected or not. */
 export interface GatewaySession extends OpenEpoch {
   heardMs: number;
-  knowsOptions?: boolean;
   /** Sends a notification to the gateway. Null while the gateway is not connected. */
   notify: ((news: News) => void) | null;
   status: ObservedSmsGateway | null;

@@ -84,8 +84,7 @@ export class JournalConnection {
     try {
       this.reply({
         call,
-        answer:
-          verb === 'open' ? await this.open(request.epoch, request.knowsOptions) : await this.executeRequest(request),
+        answer: verb === 'open' ? await this.open(request.epoch) : await this.executeRequest(request),
       });
     } catch (error) {
       const message = messageOf(error).slice(0, 1000);
@@ -98,11 +97,10 @@ export class JournalConnection {
     }
   }
 
-  private async open(epoch: number | null, knowsOptions = false): Promise<JournalAnswer<'open'>> {
+  private async open(epoch: number | null): Promise<JournalAnswer<'open'>> {
     const { handler, leaseMs, mayJoin } = this.options;
     if (!(await mayJoin(this.machineId))) throw new NotAGateway(NOT_A_GATEWAY);
     this.session = await handler.open(this.machineId, epoch, this.notify);
-    this.session.knowsOptions = knowsOptions;
     return { epoch: this.session.epoch, leaseMs, joinsParts: true };
   }
 

@@ -189,7 +189,7 @@ export class JournalHandler {
     cancel: async ({ accountId, id }) => ({ isCancelled: await cancelMessage(this.options.pool, accountId, id) }),
     'take-notices': async ({ accountIds, most }, session) => {
       session.announced.delete('notices');
-      return { notices: await claimNotices(this.options.pool, accountIds, most, session.knowsOptions) };
+      return { notices: await claimNotices(this.options.pool, accountIds, most) };
     },
     'settle-notices': async ({ notices }) => {
       await settleNotices(this.options.pool, notices);

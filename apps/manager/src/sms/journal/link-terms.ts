@@ -1,5 +1,4 @@
 import type pg from 'pg';
-import { LEASE_UNCONFIRMED } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Entry, LeaseStore } from '#libs/redundancy';
 
@@ -69,7 +68,9 @@ export class LinkTerms {
     const forMs = Math.floor((this.lease?.untilMs ?? 0) - performance.now());
     if (term?.machineId === machineId && forMs > 0) return { term: { epoch: term.epoch, forMs } };
     const refusal = this.arbiterError ?? this.refusals.get(linkId);
-    return refusal === undefined ? { refusal: LEASE_UNCONFIRMED, isPending: true } : { refusal };
+    return refusal === undefined
+      ? { refusal: 'the arbiter has not confirmed the lease yet', isPending: true }
+      : { refusal };
   }
 
   /** Whether a gateway that presents this epoch may claim messages for the link. */

@@ -1,7 +1,7 @@
 import type pg from 'pg';
 import type { JournalRequest, SmsNotice } from '#libs/contracts';
 
-const IS_DUE = `due_at <= now() AND expires_at > now() AND ($3 OR NOT content ? 'details')`;
+const IS_DUE = `due_at <= now() AND expires_at > now() `;
 /** A gateway that claims a notice has 60 seconds to report the result. After that, another gateway can claim it. */
 const CLAIM = `WITH other AS (
     SELECT id FROM sms.notice WHERE channel <> 'bind' AND ${IS_DUE}
@@ -17,16 +17,11 @@ const CLAIM = `WITH other AS (
   FROM taken WHERE notice.id = taken.id
   RETURNING notice.id::text, channel, account_id AS "accountId", keyword_id AS "keywordId", attempts, content`;
 
-export async function claimNotices(
-  pool: pg.Pool,
-  accountIds: readonly string[],
-  most: number,
-  knowsOptions = false,
-): Promise<SmsNotice[]> {
+export async function claimNotices(pool: pg.Pool, accountIds: readonly string[], most: number): Promise<SmsNotice[]> {
   const { rows } = await pool.query<SmsNotice>({
     name: 'sms-take-notices',
     text: CLAIM,
-    values: [accountIds, most, knowsOptions],
+    values: [accountIds, most],
   });
   return rows;
 }

@@ -151,7 +151,7 @@ function toGatewayView({ id, name, row, seen }: HeardGateway, all: readonly Hear
 
 function warnOfOutage({ spool, unreachableIds = [] }: ObservedSmsGateway, all: readonly HeardGateway[]): string | null {
   if (spool?.fault) return `Its spool has refused messages, or would do so: ${spool.fault}.`;
-  // Gateways of release 0.2 have neither a spool nor the port.
+  // A gateway that does not report has a warning of its own.
   const names = all
     .filter(({ id, seen }) => seen?.spool !== undefined && unreachableIds.includes(id))
     .map(({ name }) => name);

@@ -41,7 +41,7 @@ const UPDATE_MESSAGES = `WITH resolved AS (UPDATE sms.received SET sender = $3, 
 
 /**
  * Resolves senders again once a country is known, so that their opt-outs and opt-ins take effect. This covers a
- * country that was set too late, and the national numbers that gateways of release 0.2 store unchanged.
+ * country that was set too late, and the national numbers that gateways of release 0.2 stored unchanged.
  */
 export async function resolveSenders(tx: EntityManager, defaultCountry: string | null): Promise<void> {
   for (const { sender, linkId, country } of await rowsOf<Untried>(tx, UNTRIED, [defaultCountry])) {

@@ -1,4 +1,4 @@
-import { type ReportingNode, supportsSection } from '../../fleet/node-reports/reports.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { StoreEntity } from '../model/store.entity.js';
 
 type Known = Pick<StoreEntity, 'id' | 'kind' | 'nodeId'>;
@@ -15,7 +15,6 @@ export function copierBetween(from: Known, to: Known, machines: readonly Reporti
   const able = machines.filter(
     (machine) =>
       machine.roles.includes('app-server') &&
-      supportsSection(machine, 'outsideCopies') &&
       [from, to].every(({ id }) =>
         machine.report?.mounts?.some((mount) => mount.id === id && mount.state === 'mounted'),
       ),

@@ -4,7 +4,7 @@ import type { EntityManager } from 'typeorm';
 import { readEntities } from '../../platform/database/prepared.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { openImports } from '../../site-imports/model/open-imports.js';
-import { type ReportingNode, supportsSection, Reports } from '../../fleet/node-reports/reports.js';
+import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { SiteEntity } from '../../sites/model/site.entity.js';
 import { hostNodeIdOf } from '../model/replica.js';
 import { StoreEntity } from '../model/store.entity.js';
@@ -200,12 +200,6 @@ async function sitesOf(
 /** If either store is external, some node must have both mounted and run an agent that can copy between them. */
 function assertCopied(from: StoreEntity, to: StoreEntity, machines: readonly ReportingNode[]): void {
   if (!isOutside(from, to) || copierBetween(from, to, machines) !== undefined) return;
-  const nodes = machines.filter(({ roles }) => roles.includes('app-server'));
-  const old = nodes.filter((machine) => !supportsSection(machine, 'outsideCopies'));
-  if (old.length === nodes.length && old[0] !== undefined) {
-    const message = `The agent on ${old[0].name} is too old to move sites to or from an external NFS server.`;
-    throw new DomainError('conflict', message, { hint: 'Update it first.' });
-  }
   const hint = 'A node that serves sites must reach both stores. "directorate stores show" shows why a mount fails.';
   throw new DomainError('conflict', `No node has mounted both ${from.name} and ${to.name}.`, { hint });
 }
@@ -230,8 +224,4 @@ function assertTakingPart(machine: ReportingNode): void {
     const hint = 'Bring the node back, or remove it from the cluster. It could still write to the old store.';
     throw new DomainError('node-unreachable', machine.silence, { hint });
   }
-  if (supportsSection(machine, 'copies')) return;
-  throw new DomainError('conflict', `The agent on ${machine.name} is too old to move sites.`, {
-    hint: 'Update it first.',
-  });
 }

@@ -4,7 +4,7 @@ import { canonicalAddress } from '#libs/domain';
 import { DomainError, messageOf } from '#libs/errors';
 import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
 import type { Actor } from '../../platform/actor/actor.js';
-import { type ReportingNode, supportsSection, Reports } from '../../fleet/node-reports/reports.js';
+import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import type { ExamineFiler, FilerExaminationView, FilerNodeView } from './nfs-export-check.dto.js';
 import { notAsked, summaryOf, toNodeResult } from './export-verdicts.js';
 
@@ -39,8 +39,6 @@ export class NfsExportChecks {
     const { id: nodeId, name } = node;
     const named = { nodeId, name };
     if (node.report === null) return notAsked(named, node.silence);
-    if (!supportsSection(node, 'mounts'))
-      return notAsked(named, `The agent on ${name} is too old for stores: update it.`);
     try {
       const result = await this.questions.queryNode(actor, {
         machineId: nodeId,

@@ -1,5 +1,5 @@
 import type { ObservedStore } from '#libs/contracts';
-import { type ReportingNode, supportsSection } from '../../fleet/node-reports/reports.js';
+import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import { hostNodeIdOf, livingReplica } from '../model/replica.js';
 import { replicaStatus, readReplicaReport } from './replica-status.js';
 import type { MountState, StoreMountView, StoreQuotasView, StoreReplicaView, StoreState } from './store.dto.js';
@@ -63,10 +63,7 @@ function servedCondition(store: Known, machines: readonly ReportingNode[]): Stor
   if (observed?.writeFault !== undefined)
     return { state: 'failed', reason: `${storeNode.name}: ${observed.writeFault}`, ...known };
   if (observed !== null) return { state: observed.state, reason: observed.detail, ...known };
-  const reason = supportsSection(storeNode, 'stores')
-    ? `${storeNode.name} has not reported on the store yet.`
-    : `The agent on ${storeNode.name} is too old to host stores: update it.`;
-  return { state: supportsSection(storeNode, 'stores') ? 'preparing' : 'failed', reason, ...known };
+  return { state: 'preparing', reason: `${storeNode.name} has not reported on the store yet.`, ...known };
 }
 
 function quotaCondition(
@@ -106,7 +103,5 @@ function mountOf({ id }: Known, machine: ReportingNode): StoreMountView {
   if (machine.report === null) return toView('unknown', machine.silence);
   const seen = machine.report.mounts?.find((mount) => mount.id === id);
   if (seen !== undefined) return toView(seen.state, seen.detail, seen.since);
-  if (!supportsSection(machine, 'mounts'))
-    return toView('unknown', `The agent on ${machine.name} is too old for stores: update it.`);
   return toView('waiting', `${machine.name} has not mounted it yet.`);
 }

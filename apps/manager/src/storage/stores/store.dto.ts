@@ -231,7 +231,7 @@ export class StoreSpecView {
 export const STORE_STATES = ['ready', 'preparing', 'failed', 'unknown'] as const;
 export type StoreState = (typeof STORE_STATES)[number];
 
-/** `hung`: the server does not answer. `unknown`: the node does not report, or its agent is too old for stores. */
+/** `hung`: the server does not answer. `unknown`: the node does not report. */
 export const MOUNT_STATES = ['mounted', 'waiting', 'hung', 'stale', 'failed', 'unknown'] as const;
 export type MountState = (typeof MOUNT_STATES)[number];
 

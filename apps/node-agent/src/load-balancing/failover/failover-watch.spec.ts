@@ -45,7 +45,7 @@ describe(FailoverWatch.name, () => {
     };
     watch = new FailoverWatch({
       partitionCheck: { run: () => Promise.resolve(), state: () => partition },
-      routerCheck: { runIfDue: () => Promise.resolve(), reportUndelivered: () => ({}) },
+      routerCheck: { runIfDue: () => Promise.resolve() },
       part: { carried: () => carried, isRunning: () => Promise.resolve(true), isLinked: () => true },
       adverts: { report: () => [], close: () => undefined },
       switches: { report: () => [], poll: () => Promise.resolve() },

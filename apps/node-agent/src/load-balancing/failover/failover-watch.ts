@@ -24,7 +24,7 @@ export interface FailoverWatchOptions {
   readonly signs: LifeSigns;
   readonly receiveCheck: Pick<ReceiveCheck, 'isDeaf' | 'wasLeftAlone' | 'listen'>;
   readonly partitionCheck: Pick<PartitionCheck, 'run' | 'state'>;
-  readonly routerCheck: Pick<RouterCheck, 'runIfDue' | 'reportUndelivered'>;
+  readonly routerCheck: Pick<RouterCheck, 'runIfDue'>;
   readonly adverts: Pick<Adverts, 'report' | 'close'>;
   readonly switches: Pick<SwitchLog, 'poll' | 'report'>;
   readonly channel: Pick<PeerChannel, 'configure'>;
@@ -135,7 +135,6 @@ export class FailoverWatch {
       isInSync: catchUp.isInSync(),
       adverts: adverts.report(),
       switches: switches.report(),
-      ...this.options.routerCheck.reportUndelivered(),
     };
   }
 

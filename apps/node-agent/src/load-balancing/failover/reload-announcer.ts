@@ -30,7 +30,7 @@ export class ReloadAnnouncer {
       await this.options.clock.sleep(pauseMs);
       this.options.notifyPeers();
     }
-    // Agents of release 0.3 send no notices. By now, keepalived has released the addresses that it no longer holds.
+    // The notices may get lost. By now, keepalived has released the addresses that it no longer holds.
     await this.announceHeld();
   }
 

@@ -1,11 +1,5 @@
 import { z } from 'zod';
-import {
-  type DocumentSections,
-  type ObservedFailover,
-  type ObservedRouterCheck,
-  ROUTER_CHECKS_MAX,
-  routerCheckResult,
-} from '#libs/contracts';
+import { type DocumentSections, type ObservedRouterCheck, ROUTER_CHECKS_MAX, routerCheckResult } from '#libs/contracts';
 import { ADDRESS_FAMILIES, canonicalAddress, familyOf } from '#libs/domain';
 import type { Clock } from '../../shared/clock.js';
 import type { StateDirectory } from '../../shared/state-directory.js';
@@ -86,14 +80,6 @@ export class RouterCheck {
       .slice(0, ROUTER_CHECKS_MAX)
       .map(({ isLasting: _isLasting, ...result }) => result);
     return isPending || results.length > 0 ? { isPending, results } : undefined;
-  }
-
-  /** The form that a manager before 0.4 reads. */
-  reportUndelivered(): Pick<ObservedFailover, 'undelivered'> {
-    const undelivered = [...this.results.values()]
-      .filter(({ isHeld, isDelivered }) => isHeld && !isDelivered)
-      .map(({ address, router }) => ({ address, router }));
-    return undelivered.length === 0 ? {} : { undelivered: undelivered.slice(0, 1) };
   }
 
   async runIfDue(): Promise<void> {

@@ -68,8 +68,10 @@ export function firewallFeature(context: FeatureContext, queue: Queue) {
       'firewall.admit': ({ addresses }) => part.admit(addresses).then(() => null),
       'firewall.examine': (question) => examine(host.commands, question, part.report()?.kept ?? []),
     },
-    report: ({ acceptsNewFields }): Pick<MachineReport, 'firewall' | 'firewallPlanRequest'> =>
-      acceptsNewFields ? { firewall: part.report(), firewallPlanRequest: planRequestId } : {},
+    report: (): Pick<MachineReport, 'firewall' | 'firewallPlanRequest'> => ({
+      firewall: part.report(),
+      firewallPlanRequest: planRequestId,
+    }),
     exports: { requestFirewallPlan },
   } satisfies Feature;
 }

@@ -29,7 +29,6 @@ const DEAD_QUEUE = 'Its Redis does not answer: systemctl status directorate-redi
 
 function whyNotServing(readiness: Readiness | null): string | null {
   if (readiness?.writes === 'failing') return 'Its database accepts no writes.';
-  // A manager of release 0.2 calls itself ready without Redis.
   if (readiness?.queue === 'unreachable') return DEAD_QUEUE;
   return readiness?.status === 'ready' ? null : 'Its manager does not serve: directorate-manager doctor';
 }

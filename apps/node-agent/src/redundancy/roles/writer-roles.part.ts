@@ -131,11 +131,6 @@ export class WriterRolesPart implements MachinePart {
     return handOverRoles(elector, section, this.electorMachineId, isChosen, clock);
   }
 
-  holds(isChosen: RoleFilter): boolean {
-    const held = this.elector?.report().filter(({ holderId }) => holderId === this.electorMachineId) ?? [];
-    return this.own.some((role) => isChosen(role) && held.some(({ id }) => id === role.id));
-  }
-
   async reconcile(document: MachineState | null): Promise<PartResult> {
     const section = document?.sections?.writerRoles;
     const own = (section?.roles ?? []).filter((role) => rankIn(role, document?.machineId) !== undefined);

@@ -42,7 +42,7 @@ describe('a standby', () => {
   it.each([
     [BOTH, true],
     [ONLY_B, false],
-  ])('reports whether the copies are in sync, which a rolling run of 0.3 waits for', async (record, isInSync) => {
+  ])('reports whether the copies are in sync, which a rolling run waits for', async (record, isInSync) => {
     const rig = new StoreRig(filesWith('a1'), record);
     await rig.standBy('b');
     expect(rig.report()).toMatchObject({ isInSync });

@@ -16,10 +16,6 @@ type InstallOptions = Omit<Installation, 'source' | 'databasePassword' | 'usesPa
 
 export const generatePassword = (): string => randomBytes(PASSWORD_BYTES).toString('base64url');
 
-/** The default is left out, because an earlier manager would refuse the field. */
-export const cacheChoiceOf = (pageCache: boolean | undefined): Pick<Installation, 'usesPageCache'> =>
-  pageCache === false ? { usesPageCache: false } : {};
-
 /** Uploads the archive to an app server if it is on this computer. Returns its name in the import directory. */
 export async function provideArchive(session: Session, source: string, options: ChangeOptions): Promise<string> {
   if (!isLocalPath(source)) return source;
@@ -70,7 +66,7 @@ export function addWordpress(noun: Command, sessionOf: SessionOf, prompt: Prompt
         const { id } = (await siteOf(session, name)).body;
         const databasePassword = await prompt.secret('Database password: ');
         const source = await provideArchive(session, archive, { dryRun });
-        const installation = { ...fields, ...cacheChoiceOf(pageCache), source, databasePassword };
+        const installation = { ...fields, usesPageCache: pageCache !== false, source, databasePassword };
         await installWordpress(session, id, installation, { wait, dryRun });
       },
     );

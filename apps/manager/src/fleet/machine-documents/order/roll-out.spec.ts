@@ -20,7 +20,7 @@ const machine = (tail: string, change: Partial<ViewedMachine> = {}): ViewedMachi
   name: `node-${tail.toLowerCase()}`,
   roles: ['app-server'],
   agentPort: 7480,
-  messages: 2,
+  messages: 4,
   addresses: [{ address: `10.0.0.${tail.charCodeAt(0)}`, prefixLength: 24 }],
   isInMaintenance: false,
   ...change,

@@ -82,13 +82,6 @@ describe(parseReport.name, () => {
     expect(await parseReport(text)).toMatchObject({ kind: 'invalid' });
   });
 
-  it('accepts the address labels that agents of 0.2 report as devices', async () => {
-    const addresses = ['eth0', 'eth0:1', 'lan0.7:web', '_wg+'].map((device, index) => address(device, index));
-    expect(await parseReport(JSON.stringify(machine({ addresses })))).toMatchObject({
-      addresses: [address('eth0', 0), address('eth0', 1), address('lan0.7', 2)],
-    });
-  });
-
   it.each([
     ['addresses.1.address', { addresses: [address('eth0', 1), address('eth0', 256)] }],
     ['virtualServices.1.presence', { virtualServices: [service(), service({ presence: 'gone' })] }],

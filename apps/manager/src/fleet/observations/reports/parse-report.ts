@@ -1,12 +1,4 @@
-import {
-  isDeviceName,
-  machineReportFrame,
-  observedVirtualService,
-  report,
-  type MachineReport,
-  type Report,
-} from '#libs/contracts';
-import { deviceOfLabel } from '#libs/net';
+import { machineReportFrame, observedVirtualService, report, type MachineReport, type Report } from '#libs/contracts';
 import { z } from 'zod';
 import { TimeSlice } from '../../../platform/common/time-slice.js';
 
@@ -49,29 +41,13 @@ function invalidField({ issues: [issue] }: z.ZodError, parent: readonly Property
   return invalid(reason.slice(0, LONGEST_REASON).replace(/[^\x20-\x7e]/g, '?'));
 }
 
-const withDevice = z.looseObject({ device: z.string() });
-const withAddresses = z.looseObject({ addresses: z.array(withDevice) });
-
-/**
- * Agents up to release 0.2 report the label of an address, such as `eth0:1`, as its device. They also report devices
- * whose names the schema refuses. Neither is a reason to drop the whole report.
- */
-function normalizeDevices(value: unknown): unknown {
-  const parsed = withAddresses.safeParse(value).data;
-  if (parsed === undefined) return value;
-  const addresses = parsed.addresses
-    .map((one) => ({ ...one, device: deviceOfLabel(one.device) }))
-    .filter(({ device }) => isDeviceName(device));
-  return { ...parsed, addresses };
-}
-
 const isOfKind = (value: unknown, kind: Report['kind']): boolean =>
   typeof value === 'object' && value !== null && 'kind' in value && value.kind === kind;
 
 /** Validates one service at a time and yields in between, so that large director reports do not block requests. */
 async function parseMachineReport(value: unknown): Promise<MachineReport | InvalidReport> {
   const slice = new TimeSlice();
-  const frame = machineReportFrame.safeParse(normalizeDevices(value));
+  const frame = machineReportFrame.safeParse(value);
   if (!frame.success) return invalidField(frame.error);
   const virtualServices: MachineReport['virtualServices'] = [];
   for (const service of frame.data.virtualServices) {

@@ -12,7 +12,6 @@ const node: KnownMachine = {
   tunnelModules: null,
   ipvs: null,
   addresses: ['192.0.2.80', '10.0.0.21', 'fd00::21'],
-  messages: 2,
 };
 const context = { machines: [node], virtualIps: new Set(['192.0.2.80']) };
 const http: VirtualServiceKey = { kind: 'address', protocol: 'tcp', address: '192.0.2.80', port: 80 };

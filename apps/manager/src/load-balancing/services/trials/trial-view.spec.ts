@@ -38,7 +38,6 @@ const node: KnownMachine = {
   name: 'node-1',
   roles: [],
   addresses: ['10.0.0.1'],
-  messages: 2,
   schedulers: null,
   tunnelModules: null,
   ipvs: null,
@@ -99,7 +98,6 @@ describe(trialView.name, () => {
   });
 
   it.each([
-    [answer({ outcome: 'refused', error: { code: 'invalid-input', message: 'type' } }), 'too old to try checks'],
     [answer({ outcome: 'refused', error: { code: 'not-a-director', message: 'directs nothing' } }), 'directs nothing'],
     [answer({ outcome: 'failed', error: { code: 'internal', message: 'out of memory' } }), 'out of memory'],
     [answer({ outcome: 'interrupted' }), 'interrupted'],

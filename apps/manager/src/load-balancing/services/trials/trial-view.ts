@@ -44,9 +44,6 @@ function answersOf(
     if (!isFinished(operation.state)) return all('asking', `${machineName} has not answered yet.`);
     return all('not-asked', operation.error?.message ?? `${machineName} did not run the trial.`);
   }
-  if (outcome.outcome === 'refused' && outcome.error?.code === 'invalid-input') {
-    return all('not-asked', `The agent on ${machineName} is too old to try checks. Update the agent.`);
-  }
   if (outcome.outcome !== 'succeeded') {
     return all('not-asked', `${machineName}: ${outcome.error?.message ?? `the command was ${outcome.outcome}`}`);
   }

@@ -133,8 +133,8 @@ export class PartnerOrders {
     question: Question<T>,
   ): Promise<void> {
     const { name } = nodeIn(snapshot, question.machineId);
-    if (reportIn(snapshot, question.machineId)?.sections?.includes('partnership') !== true) {
-      throw new DomainError('conflict', `The agent on ${name} is not reporting, or is too old for this command.`);
+    if (reportIn(snapshot, question.machineId) === null) {
+      throw new DomainError('conflict', `The agent on ${name} is not reporting.`);
     }
     await this.questions
       .queryNode(actor, { ...question, kind: question.type, machineName: name, patienceMs: PATIENCE_MS })

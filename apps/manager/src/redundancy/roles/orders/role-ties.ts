@@ -8,9 +8,6 @@ import type { RolesSnapshot } from '../status/roles-snapshot.js';
 import { OrderChanges, type OrderedRole } from './order-changes.js';
 import { refusal } from './pre-check.js';
 
-/** The first message version whose agents follow a tie. */
-const OLDEST_MESSAGES = 3;
-
 /** Ties a role to another one, so that both run on the same node. */
 @Injectable()
 export class RoleTies {
@@ -54,8 +51,5 @@ function findObstacles(snapshot: RolesSnapshot, roleId: string, anchorId: string
     ...anchor.candidates
       .filter(({ nodeId }) => !role.candidates.some((one) => one.nodeId === nodeId))
       .map(({ name }) => `${name} may hold ${anchor.name}, but not ${role.name}.`),
-    ...role.candidates
-      .filter(({ nodeId }) => (snapshot.machines.get(nodeId)?.messages ?? 0) < OLDEST_MESSAGES)
-      .map(({ name }) => `The agent on ${name} is too old for tied roles. Update it.`),
   ];
 }

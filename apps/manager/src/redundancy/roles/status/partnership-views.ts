@@ -1,6 +1,5 @@
 import type { LoneGround } from '#libs/contracts';
-import { messagesVersionOf } from '#libs/contracts';
-import { arePartners, knowsDevice } from '../../arbiter/partnerships.js';
+import { arePartners } from '../../arbiter/partnerships.js';
 import type { FenceDeviceView } from '../api/partnership.dto.js';
 import { nodeIn, reportIn, type RolesSnapshot } from './roles-snapshot.js';
 
@@ -85,7 +84,7 @@ export function tieBreakerTroubles(snapshot: RolesSnapshot): string[] {
   const { spec, disabled } = snapshot.settings;
   if (spec.tieBreaker === undefined || disabled !== null || !lacksWitness(snapshot) || !isWhole) return [];
   return snapshot.voterIds.flatMap((id) => {
-    const { trouble = 'Its agent has not applied the setting, or is too old.' } =
+    const { trouble = 'Its agent has not applied the setting yet.' } =
       reportIn(snapshot, id)?.arbiter?.partnership?.tieBreaker ?? {};
     return trouble === null ? [] : `${nodeIn(snapshot, id).name} cannot use the tie-breaker. ${trouble}`;
   });
@@ -112,10 +111,7 @@ export function fenceViews(snapshot: RolesSnapshot): FenceDeviceView[] {
 function fenceTrouble(snapshot: RolesSnapshot, nodeId: string): string | null {
   const partnerId = partnerOf(snapshot, nodeId);
   if (partnerId === undefined) return 'The device is used only while its node is one of exactly two voters.';
-  const [report, device] = [reportIn(snapshot, partnerId), snapshot.settings.fenceDevices[nodeId]];
-  if (report && device && !knowsDevice(messagesVersionOf(report.agentVersion), device))
-    return `The agent on ${nodeIn(snapshot, partnerId).name} is too old for this kind of device.`;
-  const said = report?.arbiter?.partnership;
+  const said = reportIn(snapshot, partnerId)?.arbiter?.partnership;
   return said === undefined
     ? `${nodeIn(snapshot, partnerId).name} has not reported whether the device works.`
     : said.fenceTrouble;

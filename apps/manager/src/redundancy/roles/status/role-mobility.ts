@@ -7,17 +7,12 @@ import { describeMoveFault, findDoubts, type MovingAddresses } from '../../../fl
 import type { RedundancySpecView } from '../../model/settings.dto.js';
 import type { RolesSnapshot } from './roles-snapshot.js';
 
-/** The first message version whose agents give the addresses of roles a virtual MAC. */
-const ROLE_MAC_SINCE = 4;
-
 const movingAddressesOf = ({ addresses, candidates }: WriterRole, { machines }: SectionContext): MovingAddresses => ({
   addresses,
   candidates: machines.filter(({ id }) => candidates.some(({ machineId }) => machineId === id)),
 });
 
 function withVirtualMacs(role: WriterRole, context: SectionContext): WriterRole {
-  // A candidate with an older agent would take the addresses over without their MAC.
-  if (movingAddressesOf(role, context).candidates.some(({ messages }) => messages < ROLE_MAC_SINCE)) return role;
   const usesArp = (address: string): boolean =>
     familyOf(address) === 'ipv4' &&
     findProvider(address, context) === undefined &&

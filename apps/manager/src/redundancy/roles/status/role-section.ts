@@ -1,4 +1,4 @@
-import { IDENTITY_CHECKS_VERSION, type RoleCandidate, type WriterRole, type WriterRolesSection } from '#libs/contracts';
+import type { RoleCandidate, WriterRole, WriterRolesSection } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
 import type { MachineSections, SectionContext } from '../../../fleet/machine-documents/cluster-view.js';
 import type { RoleDefinition } from '../../sources/role-sources.js';
@@ -65,21 +65,14 @@ export function sectionOf(
       },
     ];
   });
-  // An agent of release 0.2 would take a role or an address from a holder in failsafe mode, even as a new candidate.
-  const hasFailsafe = machines.every(
-    ({ sections, messages }) => messages >= 3 || sections?.includes('writerRoles') !== true,
-  );
-  return { roles, disabledUntil: disabled?.until ?? null, ...(hasFailsafe ? { hasFailsafe } : {}) };
+  return { roles, disabledUntil: disabled?.until ?? null, hasFailsafe: true };
 }
 
 /**
  * Splits the section by node. A candidate receives all roles of the groups that it belongs to, because the roles of a
  * group share their standbys.
  */
-export function byMachine(
-  { roles, ...settings }: WriterRolesSection,
-  { machines }: SectionContext,
-): Map<string, MachineSections> {
+export function byMachine({ roles, ...settings }: WriterRolesSection): Map<string, MachineSections> {
   const groups = new Map<string, Set<string>>();
   for (const { candidates, groupId } of roles) {
     for (const { machineId } of candidates)
@@ -87,9 +80,8 @@ export function byMachine(
   }
   // Health checks can contain passwords, so only the nodes that would run them get them.
   const forNode = ({ health, ...role }: WriterRole, machineId: string): WriterRole => {
-    const canRead = machines.some(({ id, messages }) => id === machineId && messages >= IDENTITY_CHECKS_VERSION);
     const isCandidate = role.candidates.some((candidate) => candidate.machineId === machineId);
-    return health !== undefined && canRead && isCandidate ? { ...role, health } : role;
+    return health !== undefined && isCandidate ? { ...role, health } : role;
   };
   return new Map(
     [...groups].map(([machineId, own]) => [

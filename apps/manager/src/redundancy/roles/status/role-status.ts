@@ -55,7 +55,7 @@ export class RoleStatus implements OnApplicationBootstrap {
     if (definitions.length === 0) return new Map();
     const settings = await readSettings(tx, this.clock.now());
     const section = sectionOf(definitions, context, settings, await readOrders(tx));
-    return byMachine(withRouterSettings(section, context, settings.spec), context);
+    return byMachine(withRouterSettings(section, context, settings.spec));
   }
 
   async readLeaseSeconds(tx: EntityManager): Promise<number> {

@@ -7,7 +7,6 @@ import { inForce, NO_ORDERS } from '../../model/orders.js';
 import { continuesWithout, lacksWitness } from './partnership-views.js';
 import { decisiveReport, minuteText, nodeIn, reportIn, type RolesSnapshot, roleReportIn } from './roles-snapshot.js';
 import { voterViews } from './voter-views.js';
-import { hasOnlyBypassedFault } from '../../../fleet/observations/reported-facts.js';
 import { describeRoutingFault, describeRoutingWait, findRouting } from '../../../fleet/node-reports/routing.js';
 
 type BaseRoleView = Omit<WriterRoleView, 'isProtected' | 'unprotectedReasons'>;
@@ -165,8 +164,8 @@ function conditionOf(snapshot: RolesSnapshot, role: WriterRole): Pick<BaseRoleVi
 
 function isOnPartnerDisk(snapshot: RolesSnapshot, holderId: string, roleId: string): boolean {
   const copy = reportIn(snapshot, holderId)?.storeReplica;
-  const role = roleReportIn(snapshot, holderId, roleId) ?? null;
-  return copy?.id === roleId && role !== null && hasOnlyBypassedFault(copy, role);
+  const role = roleReportIn(snapshot, holderId, roleId);
+  return copy?.id === roleId && copy.isDiskOnlyFault === true && role?.isServiceTrouble === true;
 }
 
 const troubleText = (node: string, { name }: WriterRole, trouble: string): string =>
@@ -199,10 +198,7 @@ function whyUnready(snapshot: RolesSnapshot, role: WriterRole, { machineId, name
   const report = reportIn(snapshot, machineId);
   if (report === null) return silenceSince(name, snapshot.observations.get(machineId) ?? null);
   const roleReport = roleReportIn(snapshot, machineId, role.id);
-  if (roleReport === undefined) {
-    const isAble = snapshot.machines.get(machineId)?.sections?.includes('writerRoles') === true;
-    return isAble ? `${name} is not yet standing by for ${role.name}.` : `The agent on ${name} is too old for roles.`;
-  }
+  if (roleReport === undefined) return `${name} is not yet standing by for ${role.name}.`;
   const trouble = roleReport.trouble ?? describeRoutingFault(report, role.addresses);
   if (trouble !== null) return troubleText(name, role, trouble);
   return report.arbiter?.hasQuorum === true ? null : `${name} cannot reach a majority of the voters.`;

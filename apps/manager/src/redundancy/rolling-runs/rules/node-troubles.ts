@@ -40,7 +40,6 @@ function inRedundancy({ nodeId, voters, roles, report }: NodeEvidence): Trouble[
     if (fault !== undefined) return [make(`candidate ${id}`, fault)];
     return state === 'active' ? [] : [(state === 'moving' ? intolerable : make)(`role ${id}`, reason)];
   });
-  // A standby of release 0.3 or earlier never reports the copies as in sync. If it is behind, it says so as a candidate.
   const holdsStore = roles.some(({ id, holder }) => id === report.storeReplica?.id && holder?.nodeId === nodeId);
   return [
     ...(voteFault === null ? [] : [intolerable('voter', voteFault)]),

@@ -74,13 +74,11 @@ describe('the plan of a rolling reboot', () => {
     expect(obstacles).toEqual([expect.stringContaining('b is not reporting')]);
   });
 
-  it.each([
-    ['0.1.0', 'too old'],
-    ['0.2.0', 'too old'],
-    ['0.3.0', 'systemd'],
-  ])('leaves the reboot to the admin if an agent of %s cannot do it', (version, reason) => {
-    const { steps } = reboot(clusterOf([nodeOf('a', { report: reportOf({ version, abilities: [] }) })]));
-    expect(steps).toMatchObject([{ isManual: true, needsMaintenance: true, notes: [expect.stringContaining(reason)] }]);
+  it('leaves the reboot to the admin if an agent cannot do it', () => {
+    const { steps } = reboot(clusterOf([nodeOf('a', { report: reportOf({ abilities: [] }) })]));
+    expect(steps).toMatchObject([
+      { isManual: true, needsMaintenance: true, notes: [expect.stringContaining('systemd')] },
+    ]);
   });
 });
 
@@ -91,11 +89,6 @@ describe('the plan of a rolling upgrade', () => {
     const plan = upgrade(clusterOf(nodes('a', 'b', 'm1', 'm2'), [pair, store]));
     expect(outline(plan)).toEqual(['m2', 'm1 manager>m2', 'b', 'a']);
     expect(plan.obstacles).toEqual([]);
-  });
-
-  it('moves the roles of an agent that would drop them when it restarts', () => {
-    const old = nodeOf('a', { report: reportOf({ version: '0.2.0', abilities: [] }) });
-    expect(outline(upgrade(clusterOf([old], [store]), '0.3.0'))).toEqual(['a store>b']);
   });
 
   it('drains a gateway unless it is the last one, and costs no outage on the only director', () => {

@@ -1,11 +1,8 @@
-import { messagesVersionOf, type WriterRole } from '#libs/contracts';
+import type { WriterRole } from '#libs/contracts';
 import type { ConsequenceView } from '../../../nodes/outages/consequence.dto.js';
 import { describeLosses } from '../../../nodes/outages/forecast-texts.js';
 import type { ClusterFacts, NodeFacts } from './facts.js';
 import type { RunKind, RunTerms, Step } from './run.js';
-
-/** The message version of the first release whose agent keeps its roles when it restarts. */
-const KEEPS_ROLES_SINCE = 3;
 
 export const rolesHeldBy = (
   nodeId: string,
@@ -20,12 +17,11 @@ export const lossKey = ({ kind, name }: ConsequenceView): string => `${kind} ${n
 
 /**
  * Traffic keeps flowing while an agent restarts, so an upgrade needs maintenance only for the programs that stop: the
- * active manager of a pair, the roles of an older agent, and an SMS gateway that others can stand in for.
+ * active manager of a pair, and an SMS gateway that others can stand in for.
  */
 export function needsMaintenance(kind: RunKind, node: NodeFacts, held: readonly WriterRole[]): boolean {
   if (kind === 'reboot' || node.maintenance !== null) return true;
-  const keepsRoles = messagesVersionOf(node.report?.version) >= KEEPS_ROLES_SINCE;
-  if (held.some((role) => role.kind === 'manager' || !keepsRoles)) return true;
+  if (held.some((role) => role.kind === 'manager')) return true;
   return node.isGateway && !node.losses.some((loss) => isLostIn(kind, loss));
 }
 
@@ -45,8 +41,6 @@ export const isManual = (kind: RunKind, { manual }: RunTerms, { report }: NodeFa
 /** Explains why an agent cannot reboot or upgrade its node. Returns null if it can. */
 export function explainInability(kind: RunKind, { report }: NodeFacts): string | null {
   if (report === null || report.abilities.includes(kind)) return null;
-  if (messagesVersionOf(report.version) < 3)
-    return `Its agent, version ${report.version}, is too old to ${kind} the node.`;
   return report.abilities.length === 0
     ? `Its agent does not run as a systemd service, so it cannot ${kind} the node.`
     : 'Its agent was not installed from the Debian package, so it cannot upgrade the node.';

@@ -70,7 +70,7 @@ function* checkCluster(
   choices: ImportChoices,
   facts: ImportFacts,
 ): Generator<string> {
-  const { store, databaseServices, outdatedNodes } = facts;
+  const { store, databaseServices } = facts;
   const bytes = sites.filter(({ isNew }) => isNew).reduce((sum, site) => sum + bytesOfSite(site), 0);
   if (store === null)
     yield choices.store === undefined
@@ -82,7 +82,6 @@ function* checkCluster(
     yield databaseServices.length === 0
       ? 'The account has databases, but the cluster has no database service.'
       : `Choose a database service: ${databaseServices.map(({ name }) => name).join(', ')}.`;
-  if (outdatedNodes.length > 0) yield `Upgrade the agents on ${outdatedNodes.join(', ')} to release 0.4 first.`;
 }
 
 function* checkSite(site: PlannedSite, { sites, claims, takenSiteNames }: ImportFacts): Generator<string> {

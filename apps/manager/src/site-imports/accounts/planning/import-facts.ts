@@ -1,13 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { type AccountSurvey, messagesVersionOf } from '#libs/contracts';
+import type { AccountSurvey } from '#libs/contracts';
 import { servedNames } from '#libs/sites';
 import { type Account, findAccount, findPlan, type Plan } from '../../../accounts/model/account.js';
 import { readTotals } from '../../../accounts/model/holdings.js';
 import { NO_TOTALS, type Totals } from '../../../accounts/model/totals.js';
 import { readDatabaseServices } from '../../../databases/model/database-service.entity.js';
 import { readDnsService } from '../../../dns/dns-service.entity.js';
-import { type ReportingNode, Reports } from '../../../fleet/node-reports/reports.js';
+import { Reports } from '../../../fleet/node-reports/reports.js';
 import { rowsOf } from '../../../platform/database/rows-of.js';
 import { PhpReports } from '../../../sites/php/php-reports.js';
 import { DomainClaim } from '../../../sites/core/domain-claim.js';
@@ -17,8 +17,6 @@ import { conditionOf } from '../../../storage/stores/store-status.js';
 import { DEFAULT_FIRST } from '../../../storage/stores/store-views.js';
 import { readEntities } from '../../../platform/database/prepared.js';
 import type { ImportChoices } from '../../model/account-import.js';
-
-export const IMPORT_MESSAGES_VERSION = 4;
 
 /** A site that has one of the account's domains. */
 export interface PresentSite {
@@ -53,11 +51,7 @@ export interface ImportFacts {
   readonly hasDnsService: boolean;
   /** Null if the store does not exist. */
   readonly store: { readonly name: string; readonly freeBytes: number | null } | null;
-  readonly outdatedNodes: readonly string[];
 }
-
-export const isOutdated = ({ report }: ReportingNode): boolean =>
-  report !== null && messagesVersionOf(report.agentVersion) < IMPORT_MESSAGES_VERSION;
 
 export async function findStore(tx: EntityManager, name: string | undefined): Promise<StoreEntity | undefined> {
   return (await readEntities(tx, StoreEntity, DEFAULT_FIRST, [])).find((store) => store.name === (name ?? store.name));
@@ -88,9 +82,6 @@ export class ImportFactsReader {
       hasDnsService: (await readDnsService(tx)) !== undefined,
       store:
         store === undefined ? null : { name: store.name, freeBytes: conditionOf(store, nodes).room?.freeBytes ?? null },
-      outdatedNodes: nodes
-        .filter((node) => isOutdated(node) && node.roles.includes('app-server'))
-        .map(({ name }) => name),
     };
   }
 }

@@ -78,7 +78,6 @@ const FACTS: ImportFacts = {
   hasMailService: true,
   hasDnsService: true,
   store: { name: 'main', freeBytes: null },
-  outdatedNodes: [],
 };
 const plan = (choices: ImportChoices = {}, facts: Partial<ImportFacts> = {}, survey: Partial<AccountSurvey> = {}) =>
   planImport({ ...SURVEY, ...survey }, choices, { ...FACTS, ...facts });
@@ -232,14 +231,12 @@ describe(planImport.name, () => {
       account: ACCOUNT,
       sites: [present({})],
       claims: [{ kind: 'database', name: 'acme_shop', site: 'other' }],
-      outdatedNodes: ['web-b'],
     };
     expect(plan({ corrections: [{ domain: 'typo.example', phpVersion: '9.9' }] }, facts).obstacles).toEqual(
       [
         'Another account has the name acme',
         'no domain typo.example',
         'PHP 9.9',
-        'agents on web-b',
         'other has or had a database named acme_shop',
         'news.example belongs to the site news',
       ].map((part) => expect.stringContaining(part) as string),

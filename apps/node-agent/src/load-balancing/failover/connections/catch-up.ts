@@ -12,8 +12,8 @@ export interface CatchUpOptions {
 }
 
 /**
- * How long to wait for another director, which may be dead or run an older agent that does not answer. If that director
- * is alive, its kernel syncs the active connections twice within this time anyway.
+ * How long to wait for another director, whose agent may be down. If that director is alive, its
+ * kernel syncs the active connections twice within this time anyway.
  */
 const PATIENCE_MS = 20_000;
 const ROUNDS = 3;

@@ -35,7 +35,7 @@ export function PageCacheCard({ site }: { site: Schemas['SiteView'] }): ReactEle
       answerOf(api.PATCH('/api/v1/sites/{id}', { params, body: { spec: { usesPageCache } } })),
     onSuccess: useSiteChange(),
   });
-  const isInUse = pageCache.state === 'on' || pageCache.state === 'partial';
+  const isInUse = pageCache.state === 'on';
   return (
     <Card isCompact component="section" aria-label={t.title}>
       <CardTitle component="h2">{t.title}</CardTitle>
