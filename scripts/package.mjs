@@ -48,6 +48,7 @@ async function main() {
       const { fill, ...facts } = PACKAGES[name];
       const root = join(work, architecture, name);
       cpSync(join(PROJECT, 'packaging', name), root, { recursive: true, verbatimSymlinks: true });
+      cpSync(join(PROJECT, 'packaging/preinst'), join(root, 'DEBIAN/preinst'));
       await fill(root, PROCESSORS[architecture], make);
       const file = await makeDeb(root, { architecture, ...facts, out, epochSeconds });
       rmSync(root, { recursive: true });

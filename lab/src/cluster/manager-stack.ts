@@ -8,6 +8,7 @@ import { messageOf } from '#libs/errors';
 import { changeSettings } from '#libs/installation';
 import { EmbeddedPostgres, EmbeddedRedis } from '#libs/testing';
 import { findUser, SupervisedProcess, wrapCommand, type ProcessUser } from '#libs/host';
+import { OLD_AGENTS_PERMISSION } from '#libs/contracts';
 import { until } from './until.js';
 import { reachPrefix, runtimeFolders } from './reach.js';
 import { answerBackupRequests } from './backup-requests.js';
@@ -128,6 +129,8 @@ export class ManagerStack {
 
   /** Creates the certificates, the schema and the first admin. It is idempotent. */
   async init(): Promise<void> {
+    // The state of an earlier demo names old agents, but its nodes will start today's agent.
+    await writeFile(join(this.#stateDir, OLD_AGENTS_PERMISSION), '');
     const answer = await this.#runOnce<{ readonly clusterId: string; readonly adminPassword: string | null }>('init');
     this.#clusterId = answer.clusterId;
     this.#adminPassword = answer.adminPassword;

@@ -15,6 +15,7 @@ const BACK_UP_AS_EACH_NIGHT = command('directorate-manager backup --scheduled');
 const [INSTALL = ''] = block('apt install ./directorate-{runtime,cli,manager}_*.deb\ndirectorate-setup');
 const [PREPARE = '', STOP = '', RESTORE = '', START = ''] = block('directorate-setup --no-start --yes');
 const SET_UP_WITH = command('directorate-setup --database-url URL');
+const ALLOW_OLD_AGENTS = command('touch /var/lib/directorate/allow-agents-before-0.4');
 const UNDO = command('directorate-manager restore --undo');
 
 const FILES = ['mnt/elsewhere/directorate.backup', 'root/passphrase'];
@@ -45,6 +46,8 @@ async function giveAccess(manager: Machine, nas: Machine): Promise<void> {
 async function proveFormerRelease(machine: Machine): Promise<void> {
   await cp(join(FORMER_RELEASE, 'manager'), machine.file('var/lib/directorate'), { recursive: true });
   await copyFile(join(FORMER_RELEASE, 'database.sql'), machine.file('srv/database.sql'));
+  // The fixture's nodes have agents of that release.
+  await machine.run(ALLOW_OLD_AGENTS());
   await machine.run('chown -R directorate: /var/lib/directorate; chmod 644 /srv/database.sql');
   await machine.run('runuser -u postgres -- createuser directorate');
   await machine.run(

@@ -1,5 +1,6 @@
 import type { ManagerConfig } from '#libs/config';
 import { DomainError } from '#libs/errors';
+import { rm } from 'node:fs/promises';
 import { DataSource } from 'typeorm';
 import { bootstrapAdmin } from '../access/authentication/bootstrap-admin.js';
 import { UserEntity } from '../access/authentication/user.entity.js';
@@ -8,6 +9,8 @@ import { dataSourceOptions } from '../platform/database/data-source-options.js';
 import { refuseInterruptedRestore } from '../platform/database/interrupted-restore.js';
 import { ensureSecretsKey } from '../platform/secrets/secret-cipher.js';
 import { ensureClusterPki } from '../fleet/certificates/cluster-pki.js';
+import { withConnection } from '../platform/database/one-connection.js';
+import { oldAgentsPermissionFile, refuseUpgradeWithOldAgents } from '../installation/upgrade.js';
 
 export interface InitResult {
   readonly clusterId: string;
@@ -26,7 +29,9 @@ export async function init(config: ManagerConfig, now: Date): Promise<InitResult
   const dataSource = await new DataSource(options).initialize();
   try {
     await refuseInterruptedRestore((statement) => dataSource.query(statement));
+    await withConnection(config, 'directorate-init', (client) => refuseUpgradeWithOldAgents(client, config.stateDir));
     await dataSource.runMigrations();
+    await rm(oldAgentsPermissionFile(config.stateDir), { force: true });
     const adminPassword = await dataSource.transaction(async (tx) => {
       const [present] = await tx.find(ClusterEntity, { take: 1 });
       if (present !== undefined && present.id !== clusterId) {

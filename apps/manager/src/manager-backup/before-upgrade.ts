@@ -1,16 +1,21 @@
 import type { ManagerConfig } from '#libs/config';
 import { DomainError } from '#libs/errors';
 import { ownerOf } from '#libs/installation';
-import { MIGRATIONS } from '../../../../migrations/index.js';
-import { hasCluster, withDatabase } from '../installation/database.js';
+import { withDatabase } from '../installation/database.js';
 import type { Site } from '../installation/site.js';
 import type { WrittenBackup } from './back-up.js';
 import { readPassphrase } from './passphrase.js';
 import { backUpAsScheduled } from './scheduled.js';
+import { isUpgrade, refuseUpgradeWithOldAgents } from '../installation/upgrade.js';
 
 /** Backs up the cluster before migrations run. Returns null if no migration is pending or there is no cluster yet. */
 export async function backUpBeforeUpgrade(site: Site, config: ManagerConfig): Promise<WrittenBackup | null> {
-  if (!(await isUpgrade(config))) return null;
+  const isDue = await withDatabase(config, await ownerOf(config.stateDir), async (client) => {
+    // A refused manager is restarted again and again, and would otherwise write a backup each time.
+    await refuseUpgradeWithOldAgents(client, config.stateDir);
+    return isUpgrade(client);
+  });
+  if (!isDue) return null;
   try {
     return await backUpAsScheduled(site, config, await readPassphrase(config.backupPassphraseFile));
   } catch (error) {
@@ -24,13 +29,4 @@ export async function backUpBeforeUpgrade(site: Site, config: ManagerConfig): Pr
       },
     );
   }
-}
-
-async function isUpgrade(config: ManagerConfig): Promise<boolean> {
-  return withDatabase(config, await ownerOf(config.stateDir), async (client) => {
-    if (!(await hasCluster(client))) return false;
-    const { rows } = await client.query<{ name: string }>('SELECT name FROM schema_migration');
-    const made = new Set(rows.map(({ name }) => name));
-    return MIGRATIONS.some(({ name }) => !made.has(name));
-  });
 }

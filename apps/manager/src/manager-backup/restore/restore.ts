@@ -1,4 +1,4 @@
-import { type FileHandle, open } from 'node:fs/promises';
+import { type FileHandle, open, writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import type pg from 'pg';
 import { type ManagerConfig, VERSION } from '#libs/config';
@@ -24,6 +24,7 @@ import {
 } from './former-database.js';
 import { exchangeFiles, forgetFiles, keptFiles, replaceFiles, rollBackFiles } from './former-files.js';
 import { refuseRunningManagers } from './running-managers.js';
+import { oldAgentsPermissionFile } from '../../installation/upgrade.js';
 
 export interface Restored {
   readonly head: BackupHead;
@@ -81,6 +82,8 @@ export async function restore(
         await rollBackFiles(config.stateDir, stamp);
         throw error;
       }
+      // The agents may have been upgraded since the backup, which only a running manager can find out.
+      await writeFile(oldAgentsPermissionFile(config.stateDir), '');
       await forgetOlder(client, config.stateDir, hasFormer ? stamp : null);
       return { head, files, differences: hasFormer ? await differences(client, stamp) : null };
     });
