@@ -13,6 +13,7 @@ export const GATE_UNITS = [
   'test/e2e/releases/backups.e2e-spec.ts',
   'test/e2e/releases/calls.e2e-spec.ts',
   'test/e2e/releases/hosting.e2e-spec.ts',
+  'test/e2e/releases/old-agents.e2e-spec.ts',
   'test/e2e/releases/releases.e2e-spec.ts',
   'test/e2e/releases/sms.e2e-spec.ts',
   'test/e2e/releases/tokens.e2e-spec.ts',
