@@ -46,7 +46,7 @@ it('names the first line with invalid bytes', () => {
 
 it('does not guess UTF-16', () => {
   expect(() => read(Buffer.from(TEXT, 'utf16le'))).toThrow('--encoding utf-16le');
-  expect(() => readText(store(Buffer.from(TEXT, 'utf16le')))).toThrow('UTF-16 without a byte order mark');
+  expect(() => readText(store(Buffer.from(TEXT, 'utf16le')))).toThrow(/^Line 1 .* UTF-16 without a byte order mark/);
 });
 
 it('accepts the usual names of an encoding, and no others', () => {

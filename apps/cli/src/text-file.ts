@@ -29,15 +29,22 @@ function decodeFile(path: string, encoding = 'utf-8'): string {
   }
 }
 
+function locateCharacter(path: string, text: string, character: string): string | null {
+  const at = text.indexOf(character);
+  return at === -1 ? null : `Line ${text.slice(0, at).split(/\r\n?|\n/).length} of ${titleOfFile(path)}`;
+}
+
 function assertText(path: string, text: string, advice: string): void {
-  if (!text.includes('\0')) return;
-  throw new UsageError(`${titleOfFile(path)} is not a text file, or is in UTF-16 without a byte order mark. ${advice}`);
+  const line = locateCharacter(path, text, '\0');
+  if (line === null) return;
+  throw new UsageError(
+    `${line} has a null character, as in a binary file or in UTF-16 without a byte order mark. ${advice}`,
+  );
 }
 
 function describeDamage(path: string, text: string, encoding = 'UTF-8'): string | null {
-  const at = text.indexOf('\uFFFD');
-  if (at === -1) return null;
-  return `Line ${text.slice(0, at).split(/\r\n?|\n/).length} of ${titleOfFile(path)} is not valid ${encoding}.`;
+  const line = locateCharacter(path, text, '\uFFFD');
+  return line === null ? null : `${line} is not valid ${encoding}.`;
 }
 
 /** Reads a file, or standard input for `-`, of which only ASCII parts are used, such as the blocks of a PEM file. */
