@@ -337,7 +337,7 @@ describe('SMS dispatch', () => {
     await dialog().locator('input[type=file]').setInputFiles({ name: 'excel.csv', mimeType: 'text/csv', buffer });
     await field('Text').fill('Hello {name}');
     await button('Preview').click();
-    await dialog().getByText('File has a damaged character in line 2').waitFor();
+    await dialog().getByText('“File” has a damaged character in line 2').waitFor();
     await expectFit(page, 'sms-campaign-damaged');
     await field('Encoding').selectOption({ label: 'Western European (windows-1252)' });
     await dialog().getByText('+447700900701;Jürgen').waitFor();

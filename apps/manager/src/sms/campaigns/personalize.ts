@@ -84,8 +84,7 @@ function buildMessage(
         throw invalidInput([
           {
             pointer: '/csv',
-            message: `has a damaged character in line ${line}, because it was read in the wrong encoding`,
-            hint: 'Choose the encoding of the file, or save it as "CSV UTF-8".',
+            message: `has a damaged character in line ${line}: choose its encoding, or save it as "CSV UTF-8"`,
           },
         ]);
       text += value;

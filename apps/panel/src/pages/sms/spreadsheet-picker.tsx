@@ -32,27 +32,26 @@ export function SpreadsheetPicker({ pointer, file, onChange }: SpreadsheetPicker
   const reading = useMutation({ mutationFn: readPickedFile, onSuccess: (picked) => onChange(picked) });
   const text = useMemo(() => (file === null ? '' : decodeFile(file)), [file]);
   return (
-    <>
-      <Field label={t.fileLabel} pointer={pointer} fault={reading.error?.message ?? null}>
-        {({ describedBy }) => (
-          <div className="try-now" role="group" aria-label={t.fileLabel} aria-describedby={describedBy}>
+    <Field label={t.fileLabel} pointer={pointer} fault={reading.error?.message ?? null}>
+      {({ describedBy }) => (
+        <div className="stack" role="group" aria-label={t.fileLabel} aria-describedby={describedBy}>
+          <div className="try-now">
             <FileButton variant="secondary" onChoose={([chosen]) => reading.mutate(chosen)}>
               {t.file}
             </FileButton>
             <span className="soft">{file?.name ?? t.fileHelp}</span>
           </div>
-        )}
-      </Field>
-      {file !== null && (file.encoding !== 'utf-8' || /[\0\uFFFD]/.test(text)) && (
-        <Choice
-          label={words.text.label}
-          help={words.text.help(findSample(text))}
-          pointer={pointer}
-          value={file.encoding}
-          options={ENCODINGS}
-          onChange={(encoding) => onChange({ ...file, encoding })}
-        />
+          {file !== null && (file.encoding !== 'utf-8' || /[\0\uFFFD]/.test(text)) && (
+            <Choice
+              label={words.text.label}
+              help={words.text.help(findSample(text))}
+              value={file.encoding}
+              options={ENCODINGS}
+              onChange={(encoding) => onChange({ ...file, encoding })}
+            />
+          )}
+        </div>
       )}
-    </>
+    </Field>
   );
 }
