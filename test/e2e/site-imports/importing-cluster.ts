@@ -17,6 +17,8 @@ import { ImportDirectory } from '../../../apps/node-agent/src/shared/import-dire
 import { AccountImports } from '../../../apps/node-agent/src/site-imports/accounts/account-imports.js';
 import { ImportParts } from '../../../apps/node-agent/src/site-imports/accounts/import-parts.js';
 import { CpanelBackups } from '../../../apps/node-agent/src/site-imports/databases/cpanel-backups.js';
+import { SiteImports } from '../../../apps/node-agent/src/site-imports/files/site-imports.js';
+import { CommandRefused } from '../../../apps/node-agent/src/shared/command-errors.js';
 import { FormerAccount, writeFiles } from '../../shared/former-account.js';
 import { TestCluster } from '../harness/cluster.js';
 import { HandMachine } from '../harness/hand-machine.js';
@@ -50,7 +52,7 @@ export class ImportingCluster {
     );
   }
 
-  static async start({ hasDatabaseService = true } = {}): Promise<ImportingCluster> {
+  static async start({ hasDatabaseService = true, agentVersion = FACTS.agentVersion } = {}): Promise<ImportingCluster> {
     const cluster = await TestCluster.start({ redisTls: queueTls });
     const directory = await mkdtemp(join(tmpdir(), 'dtest-imports-'));
     await chmod(directory, 0o755);
@@ -59,7 +61,7 @@ export class ImportingCluster {
     const addresses = JSON.stringify([{ address: '10.77.0.11', prefixLength: 24 }]);
     await cluster.manager.query(`UPDATE machine SET facts = '${JSON.stringify(FACTS)}', addresses = '${addresses}'`);
     const started = new ImportingCluster(cluster, machine, directory);
-    await started.play();
+    await started.play(agentVersion);
     await cluster.setUp();
     await cluster.admin.post('/addresses', { spec: { address: '192.0.2.80' } });
     await cluster.ended(
@@ -96,16 +98,17 @@ export class ImportingCluster {
     await rm(this.directory, { recursive: true, force: true });
   }
 
-  private async play(): Promise<void> {
+  private async play(agentVersion: string): Promise<void> {
     const { machine } = this;
     const redis = await machine.connect();
-    const report = (): Promise<void> => machine.report(redis, machine.machineReport({ ...FACTS, ...this.observe() }));
+    const report = (): Promise<void> =>
+      machine.report(redis, machine.machineReport({ ...FACTS, agentVersion, ...this.observe() }));
     await machine.work(async (envelope) => {
       const outcome = await this.execute(envelope).then(
         (result): Partial<CommandOutcome> => ({ result: result ?? null }),
         (error: unknown): Partial<CommandOutcome> => ({
           outcome: 'failed',
-          error: { code: 'command-failed', message: messageOf(error) },
+          error: { code: error instanceof CommandRefused ? error.code : 'command-failed', message: messageOf(error) },
         }),
       );
       await report();
@@ -123,7 +126,8 @@ export class ImportingCluster {
     const handlers: Partial<Record<CommandType, () => unknown>> = {
       'machine-state.apply': () => void (this.document = (payload as { state: MachineState }).state),
       'addresses.ask': () => ({ answers: [] }),
-      'import.examine': async () => ({ folder: imports.path, sources: await imports.list(), plan: null }),
+      'import.examine': () =>
+        new SiteImports({ folder: imports, sections: () => undefined, clock: systemClock }).examine(payload),
       'cpanel.examine': () => new CpanelBackups(imports, undefined as never, this.directory).examine(payload),
       'account.unpack': () => agent.unpack(payload),
       'account.read-site': () => agent.readSite(payload),
