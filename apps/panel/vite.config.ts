@@ -83,6 +83,7 @@ export default defineConfig({
   resolve: {
     alias: {
       '#libs/api-client/browser': at('../../libs/api-client/src/browser.ts'),
+      '#libs/errors': at('../../libs/errors/src/index.ts'),
       '#libs/kinds': at('../../libs/kinds/src/index.ts'),
     },
   },

@@ -1,69 +1,75 @@
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import ts from 'typescript';
+import type { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
-import { CLI_REWRITES } from '../../apps/cli/src/cli-words.js';
-import { uncheckedHint } from '../../apps/manager/src/load-balancing/services/health/unchecked.js';
-import { advice, PANEL_PHRASES } from '../../apps/panel/src/texts/en/advice.js';
+import { actions, advise, REMEDY_OPERATIONS, REMEDY_PARAMETERS, type RemedyOperation, type RemedyParameter } from '#libs/errors';
+import { inCliWords } from '../../apps/cli/src/cli-words.js';
+import { buildCli } from '../../apps/cli/src/cli.js';
+import { QUIET_WORLD } from '../../apps/cli/src/testing/command-line.js';
+import { findTexts, readSources } from './source-texts.js';
 
-const MANAGER = join(import.meta.dirname, '../../apps/manager/src');
-/** Specs and the API's documentation, whose sentences never reach a client as hints. */
-const WITHOUT_HINTS = /(spec|dto|problem-texts|openapi-document)\.ts$/;
-
-/** Lists the string literals of a file that end with a full stop. Each placeholder is replaced by 1. */
-function readSentences(path: string): string[] {
-  const texts: string[] = [];
-  const visit = (node: ts.Node): void => {
-    if (ts.isStringLiteralLike(node)) texts.push(node.text);
-    if (ts.isTemplateExpression(node))
-      texts.push([node.head.text, ...node.templateSpans.map(({ literal }) => literal.text)].join('1'));
-    ts.forEachChild(node, visit);
-  };
-  visit(ts.createSourceFile(path, readFileSync(path, 'utf8'), ts.ScriptTarget.Latest));
-  return texts.filter((text) => text.endsWith('.'));
+interface ApiDocument {
+  readonly paths: Record<string, Record<string, { operationId?: string; parameters?: { name?: string }[] }>>;
+  readonly components: { readonly schemas: Record<string, { properties?: object }> };
 }
 
-const unchecked = { name: 'web', kind: 'mark', health: { checks: [], passive: null } };
-const sentences = new Set([
-  ...readdirSync(MANAGER, { recursive: true, encoding: 'utf8' })
-    .filter((name) => name.endsWith('.ts') && !WITHOUT_HINTS.test(name))
-    .flatMap((name) => readSentences(join(MANAGER, name)))
-    .sort(),
-  // The CLI reads the JSON in this hint's placeholder.
-  uncheckedHint(unchecked as unknown as Parameters<typeof uncheckedHint>[0]) ?? '',
-]);
+const api = JSON.parse(readFileSync(join(import.meta.dirname, '../../docs/api/openapi.json'), 'utf8')) as ApiDocument;
+const routes = Object.entries(api.paths).flatMap(([path, methods]) =>
+  Object.entries(methods).map(([method, operation]) => ({ ...operation, route: `${method.toUpperCase()} ${path}` })),
+);
+const program = buildCli(QUIET_WORLD);
+const listFlags = (command: Command): string[] => [
+  ...command.options.flatMap(({ long }) => long ?? []),
+  ...command.commands.flatMap(listFlags),
+];
 
-/** Applies the rules in order, as the clients do, and records which of them had an effect. */
-function rewriteAll(rules: typeof CLI_REWRITES): { listing: string; used: Set<RegExp> } {
-  const used = new Set<RegExp>();
-  const pairs = [...sentences].flatMap((sentence) => {
-    let text = sentence;
-    for (const [pattern, words] of rules) {
-      const next = typeof words === 'string' ? text.replace(pattern, words) : text.replace(pattern, words);
-      if (next !== text) used.add(pattern);
-      text = next;
-    }
-    return text === sentence ? [] : `- ${sentence}\n+ ${text}\n`;
-  });
-  return { listing: pairs.join('\n'), used };
+/** Returns the parts of a command line in backticks that the CLI does not have. */
+function findUnknownWords(hint = ''): string[] {
+  const [path = '', ...options] = (/`(.*)`/.exec(hint)?.[1] ?? '').split(' --');
+  const command = path.split(' ').reduce<Command | undefined>((parent, name) => parent?.commands.find((one) => [one.name(), ...one.aliases()].includes(name)), program);
+  if (command === undefined) return [path];
+  return options.map((option) => `--${option.split(' ')[0]}`).filter((flag) => !listFlags(command).includes(flag));
 }
 
-describe.each([
-  { client: 'cli', rules: CLI_REWRITES, required: CLI_REWRITES },
-  // The panel's other rules are generated from a table of routes.
-  { client: 'panel', rules: advice.advice, required: PANEL_PHRASES },
-])("the manager's hints in the $client", ({ client, rules, required }) => {
-  const { listing, used } = rewriteAll(rules);
-
-  it('leave no rule unused', () => {
-    expect(required.map(([pattern]) => pattern).filter((pattern) => !used.has(pattern))).toEqual([]);
+describe.each(Object.keys(REMEDY_OPERATIONS) as RemedyOperation[])('the operation %s', (operation) => {
+  it('is in the API', () => {
+    expect(routes.find(({ operationId }) => operationId === operation)?.route).toBe(REMEDY_OPERATIONS[operation]);
   });
 
-  it('are rewritten as recorded', () => {
-    const path = join(import.meta.dirname, `hints/${client}.txt`);
-    if (process.env['UPDATE_GOLDEN'] === '1') writeFileSync(path, listing);
-    expect(listing, 'If every hint is still rewritten, record the change with UPDATE_GOLDEN=1').toBe(
-      readFileSync(path, 'utf8'),
-    );
+  // No command sets the limits of the blast radius.
+  it.skipIf(operation === 'changeControl.patch')('is a command', () => {
+    expect(findUnknownWords(inCliWords(advise`${actions.call(operation)}`))).toEqual([]);
   });
+});
+
+it.each([
+  actions.call('events.list', { fields: { since: '1' } }),
+  actions.call('rollingRun.resume', { fields: { acceptOutage: true, cutConnections: true } }),
+  actions.call('virtualServices.create', { fields: { spec: { ports: ['tcp/1-9'] } } }),
+  actions.call('virtualServices.patch', { fields: { spec: { health: { checks: [{ kind: 'tcp', port: 80 }] } } } }),
+])('has options for the fields of %j', (call) => {
+  expect(findUnknownWords(inCliWords(advise`${call}`))).toEqual([]);
+});
+
+describe.each(Object.keys(REMEDY_PARAMETERS) as RemedyParameter[])('the parameter %s', (parameter) => {
+  it('is in the API', () => {
+    const names = {
+      query: routes.flatMap(({ parameters = [] }) => parameters.map(({ name }) => name)),
+      body: Object.values(api.components.schemas).flatMap(({ properties = {} }) => Object.keys(properties)),
+    };
+    expect(names[REMEDY_PARAMETERS[parameter]]).toContain(parameter);
+  });
+
+  it('is a flag', () => {
+    expect(listFlags(program)).toContain(inCliWords(advise`${actions.repeatWith(parameter)}`)?.split(' ').at(-1));
+  });
+});
+
+it('has no hint that names a request or a parameter without a remedy', () => {
+  // The API's own documentation speaks of requests.
+  const sources = readSources(['apps/manager/src'], /(dto|problem-texts|openapi-document)\.ts$/);
+  const sentences = sources.flatMap(findTexts).filter(({ text }) => text.endsWith('.') );
+  expect(sentences.length).toBeGreaterThan(1000);
+  const request = /\b(GET|POST|PUT|PATCH) (\/|the)|\w=true|": true|\b[Ss]end (it|the (same )?request) again/;
+  expect(sentences.filter(({ text }) => request.test(text)).map(({ place, text }) => `${place}: ${text}`)).toEqual([]);
 });

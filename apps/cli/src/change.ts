@@ -15,6 +15,7 @@ export interface ChangeAnswer {
   readonly revision?: number | null;
   readonly changed?: boolean;
   readonly hint?: string;
+  readonly remedy?: readonly Schemas['RemedyPartView'][];
 }
 
 export interface ChangeOptions {
@@ -112,7 +113,7 @@ export async function reportChange(
   if (printer.isBrief) printer.summary(result, describeOutcome(operation, revision));
   else printer.object(result, { operation: id, title, state, ...(revision === null ? {} : { revision }) });
   if (answer.changed === false && answer.plan === null) printer.note('No change was needed.');
-  if (answer.hint !== undefined) printer.note(`→ ${inCliWords(answer.hint)}`);
+  if (answer.hint !== undefined) printer.note(`→ ${inCliWords(answer)}`);
   return operation;
 }
 

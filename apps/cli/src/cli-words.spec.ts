@@ -1,68 +1,42 @@
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
 import { describe, expect, it } from 'vitest';
+import { actions, advise } from '#libs/errors';
 import { inCliWords, inDocumentWords, placeOf } from './cli-words.js';
+
+const { call, repeat, repeatWith } = actions;
+const ADD_ADDRESS = advise`Add it ${call('addresses.create')} first, or ${repeatWith('createAddress')}.`;
+const CHECK = { spec: { health: { checks: [{ kind: 'tcp', port: 80 }] } } } as const;
 
 describe(inCliWords.name, () => {
   it.each([
     [
-      'Send the request again with confirm=node-4 if you want that.',
+      advise`${repeatWith('confirm', 'node-4')} if you want that.`,
       'Run the command again with --confirm node-4 if you want that.',
     ],
+    [ADD_ADDRESS, 'Add it with `addresses add` first, or run the command again with --create-address.'],
+    [advise`Confirm it ${call('confirmations.confirm', { id: '148' })}.`, 'Confirm it with `revisions confirm 148`.'],
+    [advise`Wait. ${repeatWith('insistOnAddresses')}.`, 'Wait. Run the command again with --ignore-address-conflicts.'],
+    [advise`Or ${repeatWith('thenDelete', false)}.`, 'Or run the command again without --then-delete.'],
     [
-      'Add it with POST /api/v1/addresses first, or send "createAddress": true.',
-      'Add it with `addresses add` first, or give --create-address.',
+      advise`Add one ${call('virtualServices.patch', { fields: CHECK })}.`,
+      'Add one with `services update --check tcp --check-port 80`.',
     ],
-    [
-      'POST /api/v1/revisions/148/confirm keeps it; /undo takes it back at once.',
-      '`revisions confirm 148` keeps it; `revisions undo 148` takes it back at once.',
-    ],
-    [
-      'If this is intended, send it again with confirmBlastRadius=true.',
-      'If this is intended, run the command again with --confirm-blast-radius.',
-    ],
-    ['Or add the node with its warnings (acceptWarnings).', 'Or add the node with its warnings (--accept-warnings).'],
-    [
-      'Add a check by PATCH, such as {"spec": {"health": {"checks": [{"kind":"tcp","port":80}]}}}.',
-      'Add a check with `services update`, such as --check tcp --check-port 80.',
-    ],
-    [
-      'Wait a moment, then send it again with the same key.',
-      'Wait a moment, then run the command again with the same key.',
-    ],
-    ['Choose another address.', 'Choose another address.'],
-  ])('%s', (hint, words) => {
-    expect(inCliWords(hint)).toBe(words);
-  });
-
-  /** Requests that only the API can make, and hints that are shown only to browsers and programs. */
-  const UNKNOWN = /change-control|sessions\/current/;
-
-  it('has a command for each API request that the manager mentions in a hint', () => {
-    const manager = fileURLToPath(new URL('../../manager/src', import.meta.url));
-    const files = readdirSync(manager, { recursive: true, encoding: 'utf8' }).filter((name) =>
-      /(?<!spec)\.ts$/.test(name),
-    );
-    const hints = files.flatMap((name) =>
-      Array.from(
-        readFileSync(join(manager, name), 'utf8').matchAll(/hint\b[^'`\n]*(['`])(.*?[^\\])\1/gi),
-        ([, , text = '']) => text,
-      ),
-    );
-    expect(hints.length).toBeGreaterThan(50);
-    const raw = hints
-      .map((hint) => inCliWords(hint.replaceAll(/\$\{[^}]*\}/g, '1')))
-      .filter((hint) => /\/api\/v1|=true|": true/.test(hint) && !UNKNOWN.test(hint));
-    expect(raw).toEqual([]);
+    [advise`Wait a moment, then ${repeat()}.`, 'Wait a moment, then run the same command again.'],
+    [{ hint: 'Rename the file force=true.' }, 'Rename the file force=true.'],
+  ])('words %#', (advice, words) => {
+    expect(inCliWords(advice)).toBe(words);
   });
 });
 
 describe(inDocumentWords.name, () => {
   it('names fields as they are written in YAML documents', () => {
-    const hint = 'Add it with POST /api/v1/addresses first, or send "createAddress": true.';
-    expect(inDocumentWords(hint)).toBe('Add it with `addresses add` first, or write `createAddress: true`.');
+    expect(inDocumentWords(ADD_ADDRESS)).toBe('Add it with `addresses add` first, or write `createAddress: true`.');
+  });
+
+  it('names the option for a query parameter, which a document cannot hold', () => {
+    expect(inDocumentWords(advise`${repeatWith('confirmBlastRadius')}.`)).toBe(
+      'Run the command again with --confirm-blast-radius.',
+    );
   });
 });
 

@@ -1,74 +1,90 @@
 import type { Command } from 'commander';
+import {
+  API_WORDS,
+  type Call,
+  type ReceivedAdvice,
+  REMEDY_PARAMETERS,
+  type RemedyOperation,
+  type RemedyWords,
+  wordAdvice,
+} from '#libs/errors';
 
-type Rewrite = readonly [RegExp, string | ((whole: string, first: string) => string)];
+/** The command for each operation that a remedy can name. Null if there is none, so that the request is shown. */
+const COMMANDS: Readonly<Record<RemedyOperation, string | null>> = {
+  'addresses.create': 'addresses add',
+  'changeControl.patch': null,
+  'changeSets.create': 'change-sets create',
+  'cluster.setUp': 'cluster setup',
+  'confirmations.confirm': 'revisions confirm',
+  'directorSettings.listKernelSettings': 'director-settings kernel',
+  'directorSettings.patch': 'director-settings update',
+  'events.list': 'events list',
+  'failover.get': 'directors list',
+  'nodes.list': 'nodes list',
+  'policies.chooseDefault': 'policies default',
+  'revisions.list': 'revisions list',
+  'revisions.undo': 'revisions undo',
+  'rollingRun.resume': 'rolling resume',
+  'siteMoves.cancel': 'sites move-cancel',
+  'siteMoves.move': 'sites move',
+  'siteMoves.release': 'sites move-cleanup',
+  'stores.create': 'stores add',
+  'users.changePassword': 'password',
+  'virtualServices.create': 'services add',
+  'virtualServices.patch': 'services update',
+  'writerRoles.list': 'redundancy roles',
+};
 
-/** API requests that appear in the manager's hints, and the equivalent commands. */
-const COMMANDS: readonly (readonly [RegExp, string])[] = [
-  [
-    /POST \/api\/v1\/revisions\/(\d+)\/confirm keeps it; \/undo/g,
-    '`revisions confirm $1` keeps it; `revisions undo $1`',
-  ],
-  [/POST \/api\/v1\/drains\/(\w+)\/release/g, '`drains release $1`'],
-  [/POST \/api\/v1\/users\/me\/password/g, '`password`'],
-  [/POST \/api\/v1\/addresses/g, '`addresses add`'],
-  [/POST \/api\/v1\/stores/g, '`stores add`'],
-  [/POST \/api\/v1\/sites\/(\w+)\/move\/cancel/g, '`sites move-cancel $1`'],
-  [/POST \/api\/v1\/sites\/\{id\}\/move\/release/g, '`sites move-cleanup`'],
-  [/POST \/api\/v1\/sites\/(\w+)\/move/g, '`sites move $1`'],
-  [/POST \/api\/v1\/change-sets/g, '`change-sets create`'],
-  [/POST \/api\/v1\/virtual-services/g, '`services add`'],
-  [/PUT \/api\/v1\/policies\/default/g, '`policies default`'],
-  [/PUT \/api\/v1\/cluster/g, '`cluster setup`'],
-  [/GET \/api\/v1\/events\?since=<id>/g, '`events list --since <id>`'],
-  [/GET \/api\/v1\/failover/g, '`directors list`'],
-  [/GET \/api\/v1\/writer-roles/g, '`redundancy roles`'],
-  [/PATCH \/api\/v1\/director-settings/g, '`director-settings update`'],
-  [/GET \/api\/v1\/kernel-settings/g, '`director-settings kernel`'],
-  [/GET \/api\/v1\/(nodes|revisions)/g, '`$1 list`'],
-];
+/** The flags that are not named after their field. */
+const FLAGS: Readonly<Record<string, string>> = {
+  checkKind: '--check',
+  insistOnAddresses: '--ignore-address-conflicts',
+};
 
-/** Matches the hint that shows a health check as JSON, which is rewritten as options of `services update`. */
-const CHECK =
-  /Add a check by PATCH, such as \{"spec": \{"health": \{"checks": \[\{"kind":"(\w+)"(?:,"port":(\d+))?\}\]\}\}\}/g;
-const checkOptions = (_whole: string, kind: string, port?: string): string =>
-  `Add a check with \`services update\`, such as --check ${kind}${port === undefined ? '' : ` --check-port ${port}`}`;
-
-/** Phrases about request parameters in the manager's hints, and the equivalent phrases about options. */
-const OPTIONS: readonly Rewrite[] = [
-  [/Send `Authorization: Bearer <token>`[;.].*/g, 'Log in with `login`, or set DIRECTORATE_TOKEN.'],
-  [/\bSend (?:it|the request) again with /g, 'Run the command again with '],
-  [/\bsend (?:it|the request) again with /g, 'run the command again with '],
-  [/\bsend (?:the (?:same )?request|it) again\b/g, 'run the same command again'],
-  [/\bSend the (?:same )?request again\b/g, 'Run the same command again'],
-  [/\bsend (?="\w+": true)/g, 'give '],
-  [/"(\w+)": true/g, (_whole, name) => optionOf(name)],
-  [/\b(\w+)=true/g, (_whole, name) => optionOf(name)],
-  [/\bconfirm=(?=\S)/g, '--confirm '],
-  [/\(acceptWarnings\)/g, '(--accept-warnings)'],
-  [/\bwithout thenDelete\b/g, 'without --then-delete'],
-  [/\bSend the six digits\b/g, 'Give --code: the six digits'],
-];
-
-/** Converts an API field name to a flag. Some flags were renamed after release, while their fields were not. */
 const optionOf = (field: string): string =>
-  field === 'insistOnAddresses'
-    ? '--ignore-address-conflicts'
-    : `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+  (Object.hasOwn(FLAGS, field) ? FLAGS[field] : undefined) ??
+  `--${field.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 
-/** The rules in the order in which they apply. test/golden/hints.spec.ts checks them against the manager's hints. */
-export const CLI_REWRITES: readonly Rewrite[] = [[CHECK, checkOptions], ...COMMANDS, ...OPTIONS];
+const wordOption = (field: string, value: string | number | boolean): string =>
+  value === true ? optionOf(field) : `${optionOf(field)} ${value}`;
 
-/** Rewrites a hint from the API so that it names commands and options instead of requests and parameters. */
-export const inCliWords = (hint: string): string =>
-  CLI_REWRITES.reduce(
-    (text, [pattern, words]) =>
-      typeof words === 'string' ? text.replace(pattern, words) : text.replace(pattern, words),
-    hint,
-  );
+function wordCall(call: Call): string {
+  const command = COMMANDS[call.operation];
+  if (command === null) return API_WORDS.call(call);
+  const { spec, ...fields } = call.fields ?? {};
+  const [check] = spec?.health?.checks ?? [];
+  const options = Object.entries({
+    ...fields,
+    ports: spec?.ports?.join(','),
+    checkKind: check?.kind,
+    checkPort: check?.port,
+  }).flatMap(([field, value]) => (value === undefined ? [] : [wordOption(field, value)]));
+  return `with \`${[command, call.id ?? [], options].flat().join(' ')}\``;
+}
 
-/** Like `inCliWords`, for `apply`, where request fields are written in the document. */
-export const inDocumentWords = (hint: string): string =>
-  inCliWords(hint.replaceAll(/\bsend "(\w+)": true/g, 'write `$1: true`'));
+const CLI_WORDS: RemedyWords = {
+  call: wordCall,
+  repeat: 'run the same command again',
+  repeatWith: (name, value) =>
+    `run the command again ${value === false ? `without ${optionOf(name)}` : `with ${wordOption(name, value)}`}`,
+  reload: 'show the object again',
+  sendHeader: {
+    Authorization: 'log in with `login`, or set DIRECTORATE_TOKEN',
+    'If-Match': 'run the same command again',
+    'X-CSRF-Token': 'log in with `login`, or set DIRECTORATE_TOKEN',
+  },
+};
+
+/** Words advice from the API with commands and options instead of requests and parameters. */
+export const inCliWords = (advice: ReceivedAdvice): string | undefined => wordAdvice(advice, CLI_WORDS);
+
+/** Like `inCliWords`, for `apply`, where the fields of a request are written in the document. */
+export const inDocumentWords = (advice: ReceivedAdvice): string | undefined =>
+  wordAdvice(advice, {
+    ...CLI_WORDS,
+    repeatWith: (name, value) =>
+      REMEDY_PARAMETERS[name] === 'body' ? `write \`${name}: ${value}\`` : CLI_WORDS.repeatWith(name, value),
+  });
 
 /** API fields whose option name cannot be derived from the field name. */
 const FIELDS: readonly (readonly [RegExp, string])[] = [

@@ -1,6 +1,7 @@
 import type { Schemas } from '#libs/api-client';
 import { EXIT, exitCodeOf, OperationFailed } from './exit-codes.js';
 import { safeText } from './output/table.js';
+import { inCliWords } from './cli-words.js';
 
 type Operation = Schemas['OperationView'];
 
@@ -76,7 +77,7 @@ export async function followOperation(first: Operation, seconds: number, followe
   if (typeof operation.warning === 'string') follower.note(safeText(`Still pending: ${operation.warning}`));
   if (operation.state === 'succeeded') return operation;
   const why = operation.error?.message ?? operation.state;
-  throw new OperationFailed(`${operation.title}: ${why}`, operation.error?.hint ?? undefined);
+  throw new OperationFailed(`${operation.title}: ${why}`, inCliWords(operation.error ?? {}));
 }
 
 /** A change of the configuration shows only the steps that are held up or unusual. A longer job also shows what it does. */

@@ -1,6 +1,6 @@
 import { CommanderError, type Command } from 'commander';
 import { ApiProblem } from '#libs/api-client';
-import { DomainError } from '#libs/errors';
+import { DomainError, type ReceivedAdvice } from '#libs/errors';
 import { DocumentsRefused } from './apply/faults.js';
 import { NotSent } from './curl.js';
 import { buildCli } from './cli.js';
@@ -33,26 +33,27 @@ export async function run(args: readonly string[], world: CliWorld): Promise<num
 function formatError(error: unknown, command: Command | null): string[] {
   if (error instanceof ApiProblem) return problemLines(error, command).map(safeText);
   if (error instanceof DomainError || error instanceof OperationFailed)
-    return [error.message, ...hintLine(error.hint)].map(safeText);
+    return [error.message, ...hintLine(error)].map(safeText);
   if (error instanceof DocumentsRefused) return [error.message, ...error.lines].map(safeText);
   if (error instanceof UsageError) return [safeText(error.message)];
   return [error instanceof Error ? (error.stack ?? error.message) : String(error)];
 }
 
-function problemLines({ message, faults, hint }: ApiProblem, command: Command | null): string[] {
+function problemLines(problem: ApiProblem, command: Command | null): string[] {
+  const { message, faults } = problem;
   const [only] = faults;
   // With a single fault, the message already contains it, so it is not listed again.
   if (faults.length === 1 && only !== undefined && message.includes(only.message.replace(/\.$/, ''))) {
     // Add a colon if the fault is a full sentence.
     const place = `${placeOf(only.pointer, command)}${/^[A-Z]/.test(only.message) ? ':' : ''}`;
     const said = only.pointer === '' ? message : message.replace(only.pointer, place);
-    return [said, ...hintLine(only.hint), ...hintLine(hint)];
+    return [said, ...hintLine(only), ...hintLine(problem)];
   }
   const lines = faults.map((fault) => {
-    const how = fault.hint === undefined ? '' : ` (${inCliWords(fault.hint)})`;
+    const how = fault.hint === undefined ? '' : ` (${inCliWords(fault)})`;
     return `  ${placeOf(fault.pointer, command)}: ${fault.message}${how}`;
   });
-  return [message, ...lines, ...hintLine(hint)];
+  return [message, ...lines, ...hintLine(problem)];
 }
 
-const hintLine = (hint: string | undefined): string[] => (hint === undefined ? [] : [`→ ${inCliWords(hint)}`]);
+const hintLine = (advice: ReceivedAdvice): string[] => (advice.hint === undefined ? [] : [`→ ${inCliWords(advice)}`]);

@@ -6212,6 +6212,38 @@ export interface components {
     schemas: {
         /** @enum {string} */
         ErrorCode: "invalid-input" | "malformed-json" | "unauthenticated" | "second-factor-required" | "forgery-suspected" | "password-change-required" | "forbidden" | "not-found" | "method-not-allowed" | "not-acceptable" | "conflict" | "name-taken" | "address-in-use" | "service-exists" | "server-exists" | "cluster-not-set-up" | "already-set-up" | "node-already-member" | "node-of-another-cluster" | "node-not-member" | "node-busy" | "confirmation-required" | "blast-radius" | "revision-unconfirmed" | "capacity" | "idempotency-in-progress" | "precondition-failed" | "payload-too-large" | "unsupported-media-type" | "idempotency-mismatch" | "encoding-required" | "join-key-malformed" | "join-key-truncated" | "join-key-tampered" | "join-key-expired" | "join-key-used" | "join-key-foreign" | "join-key-version" | "node-test-failed" | "node-unreachable" | "unsupported-by-kernel" | "precondition-required" | "too-many-requests" | "internal" | "unavailable" | "command-failed" | "command-timeout";
+        RemedyPartView: {
+            /**
+             * @description `call`: call another operation. `repeat`: send the same request again. `repeat-with`: send it again with a parameter. `reload`: read the object again. `send-header`: send a missing header. A client that meets an unknown kind or name should show `hint`.
+             * @enum {string}
+             */
+            kind: "text" | "call" | "repeat" | "repeat-with" | "reload" | "send-header";
+            /**
+             * @description With `call`: the `operationId`.
+             * @enum {string}
+             */
+            operation?: "addresses.create" | "changeControl.patch" | "changeSets.create" | "cluster.setUp" | "confirmations.confirm" | "directorSettings.listKernelSettings" | "directorSettings.patch" | "events.list" | "failover.get" | "nodes.list" | "policies.chooseDefault" | "revisions.list" | "revisions.undo" | "rollingRun.resume" | "siteMoves.cancel" | "siteMoves.move" | "siteMoves.release" | "stores.create" | "users.changePassword" | "virtualServices.create" | "virtualServices.patch" | "writerRoles.list";
+            /** @description With `call`: suggested fields of the body, or of the query of a GET. */
+            fields?: {
+                [key: string]: unknown;
+            };
+            /**
+             * @description With `repeat-with`: a query parameter, or a field of the body.
+             * @enum {string}
+             */
+            parameter?: "acceptOutage" | "acceptRemovals" | "acceptWarnings" | "code" | "confirm" | "confirmBlastRadius" | "createAddress" | "force" | "ignoreCapacity" | "insistOnAddresses" | "skipFaultyLines" | "step" | "thenDelete";
+            /** @description With `repeat-with`. */
+            value?: string | boolean;
+            /**
+             * @description With `send-header`.
+             * @enum {string}
+             */
+            header?: "Authorization" | "If-Match" | "X-CSRF-Token";
+            /** @description With `text`: the words between the actions. */
+            text?: string;
+            /** @description With `call`: the value of the parameter in the path. */
+            id?: string;
+        };
         ProblemFault: {
             /**
              * @description JSON Pointer into the body, or `/query/<name>`.
@@ -6222,6 +6254,8 @@ export interface components {
             message: string;
             /** @example Choose a port from 1 to 65535. */
             hint?: string;
+            /** @description The hint in parts, if it names a request or a parameter. */
+            remedy?: components["schemas"]["RemedyPartView"][];
         };
         ProblemItem: {
             /** @description The position in `items`, counted from 0. */
@@ -6247,6 +6281,8 @@ export interface components {
             instance: string;
             /** @example Send the field in the format that the message describes. */
             hint?: string;
+            /** @description The hint in parts, if it names a request or a parameter. */
+            remedy?: components["schemas"]["RemedyPartView"][];
             errors?: components["schemas"]["ProblemFault"][];
             /**
              * @description With `address-in-use`: the query parameter that overrides this refusal, if there is one.
@@ -6981,6 +7017,8 @@ export interface components {
         FailureView: {
             /** @example command-failed */
             code: string;
+            /** @description The hint in parts, if it names a request or a parameter. */
+            remedy?: components["schemas"]["RemedyPartView"][];
             message: string;
             hint: string | null;
         };
@@ -11892,6 +11930,8 @@ export interface components {
         };
         AccountImportFailureView: {
             hint: string | null;
+            /** @description The hint in parts, if it names a request or a parameter. */
+            remedy?: components["schemas"]["RemedyPartView"][];
             message: string;
         };
         AccountImportSummaryView: {
@@ -13977,6 +14017,8 @@ export interface components {
             needsMaintenance: boolean;
         };
         RollingFailureView: {
+            /** @description The hint in parts, if it names a request or a parameter. */
+            remedy?: components["schemas"]["RemedyPartView"][];
             message: string;
             /** @description What to do. */
             hint: string;
@@ -14055,6 +14097,8 @@ export interface components {
             detail: string;
         };
         HaFailureView: {
+            /** @description The hint in parts, if it names a request or a parameter. */
+            remedy?: components["schemas"]["RemedyPartView"][];
             message: string;
             hint: string;
         };
@@ -22012,6 +22056,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22043,6 +22089,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22176,6 +22224,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22207,6 +22257,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22268,6 +22320,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22299,6 +22353,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22429,6 +22485,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22460,6 +22518,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22491,6 +22551,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22598,6 +22660,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22629,6 +22693,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22705,6 +22771,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22736,6 +22804,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22862,6 +22932,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22893,6 +22965,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -22924,6 +22998,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23031,6 +23107,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23062,6 +23140,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23138,6 +23218,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23169,6 +23251,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23479,6 +23563,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23510,6 +23596,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23541,6 +23629,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23693,6 +23783,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23724,6 +23816,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23800,6 +23894,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23831,6 +23927,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23909,6 +24007,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -23940,6 +24040,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24077,6 +24179,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24108,6 +24212,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24184,6 +24290,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24215,6 +24323,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24246,6 +24356,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24356,6 +24468,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24387,6 +24501,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24464,6 +24580,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24495,6 +24613,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24629,6 +24749,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24660,6 +24782,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24724,6 +24848,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24755,6 +24881,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24965,6 +25093,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -24996,6 +25126,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -25027,6 +25159,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -25232,6 +25366,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -25263,6 +25399,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -25294,6 +25432,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -25401,6 +25541,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -25432,6 +25574,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -25508,6 +25652,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -25539,6 +25685,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -25873,6 +26021,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -25904,6 +26054,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26047,6 +26199,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26078,6 +26232,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26109,6 +26265,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26216,6 +26374,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26247,6 +26407,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26323,6 +26485,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26354,6 +26518,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26481,6 +26647,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26512,6 +26680,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26587,6 +26757,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26618,6 +26790,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26684,6 +26858,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26715,6 +26891,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26779,6 +26957,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26810,6 +26990,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -26996,6 +27178,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27027,6 +27211,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27089,6 +27275,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27120,6 +27308,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27290,6 +27480,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27321,6 +27513,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27352,6 +27546,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27459,6 +27655,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27490,6 +27688,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27566,6 +27766,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27597,6 +27799,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27657,6 +27861,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27688,6 +27894,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27719,6 +27927,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27828,6 +28038,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -27859,6 +28071,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -28032,6 +28246,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -28063,6 +28279,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -28094,6 +28312,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -28201,6 +28421,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -28232,6 +28454,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -28308,6 +28532,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -28339,6 +28565,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29221,6 +29449,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29252,6 +29482,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29283,6 +29515,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29390,6 +29624,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29421,6 +29657,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29497,6 +29735,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29528,6 +29768,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29654,6 +29896,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29685,6 +29929,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29716,6 +29962,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29823,6 +30071,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29854,6 +30104,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29930,6 +30182,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -29961,6 +30215,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -30089,6 +30345,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -30120,6 +30378,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -30151,6 +30411,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -30258,6 +30520,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -30289,6 +30553,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -30365,6 +30631,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -30396,6 +30664,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -31462,6 +31732,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -31493,6 +31765,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -31524,6 +31798,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -31631,6 +31907,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -31662,6 +31940,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -31738,6 +32018,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -31769,6 +32051,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -31895,6 +32179,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -31926,6 +32212,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -31957,6 +32245,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32064,6 +32354,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32095,6 +32387,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32171,6 +32465,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32202,6 +32498,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32452,6 +32750,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32483,6 +32783,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32702,6 +33004,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32733,6 +33037,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32764,6 +33070,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32871,6 +33179,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32902,6 +33212,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -32978,6 +33290,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33009,6 +33323,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33170,6 +33486,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33201,6 +33519,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33232,6 +33552,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33302,6 +33624,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33333,6 +33657,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33459,6 +33785,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33490,6 +33818,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33521,6 +33851,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33628,6 +33960,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33659,6 +33993,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33735,6 +34071,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33766,6 +34104,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33892,6 +34232,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33923,6 +34265,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -33954,6 +34298,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34061,6 +34407,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34092,6 +34440,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34168,6 +34518,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34199,6 +34551,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34327,6 +34681,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34358,6 +34714,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34389,6 +34747,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34496,6 +34856,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34527,6 +34889,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34603,6 +34967,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34634,6 +35000,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34762,6 +35130,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34793,6 +35163,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34824,6 +35196,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34931,6 +35305,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -34962,6 +35338,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35038,6 +35416,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35069,6 +35449,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35129,6 +35511,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35160,6 +35544,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35223,6 +35609,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35254,6 +35642,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35317,6 +35707,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35348,6 +35740,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35411,6 +35805,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35442,6 +35838,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35545,6 +35943,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -35576,6 +35976,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36124,6 +36526,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36155,6 +36559,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36221,6 +36627,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36252,6 +36660,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36377,6 +36787,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36408,6 +36820,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36439,6 +36853,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36546,6 +36962,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36577,6 +36995,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36653,6 +37073,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36684,6 +37106,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36812,6 +37236,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36843,6 +37269,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36874,6 +37302,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -36981,6 +37411,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37012,6 +37444,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37088,6 +37522,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37119,6 +37555,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37247,6 +37685,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37278,6 +37718,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37309,6 +37751,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37416,6 +37860,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37447,6 +37893,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37523,6 +37971,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37554,6 +38004,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37682,6 +38134,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37713,6 +38167,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37744,6 +38200,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37851,6 +38309,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37882,6 +38342,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37958,6 +38420,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -37989,6 +38453,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -38363,6 +38829,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -38394,6 +38862,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -38541,6 +39011,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -38572,6 +39044,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -38689,6 +39163,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -38720,6 +39196,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -38825,6 +39303,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -38856,6 +39336,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -38919,6 +39401,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -38950,6 +39434,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39075,6 +39561,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39106,6 +39594,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39137,6 +39627,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39244,6 +39736,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39275,6 +39769,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39351,6 +39847,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39382,6 +39880,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39572,6 +40072,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39603,6 +40105,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39669,6 +40173,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39700,6 +40206,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39762,6 +40270,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39793,6 +40303,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39918,6 +40430,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39949,6 +40463,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -39980,6 +40496,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40087,6 +40605,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40118,6 +40638,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40194,6 +40716,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40225,6 +40749,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40353,6 +40879,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40384,6 +40912,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40415,6 +40945,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40522,6 +41054,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40553,6 +41087,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40629,6 +41165,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40660,6 +41198,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40861,6 +41401,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40892,6 +41434,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -40923,6 +41467,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -41166,6 +41712,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -41197,6 +41745,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -41268,6 +41818,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -41299,6 +41851,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -41453,6 +42007,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -41484,6 +42040,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -41995,6 +42553,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42026,6 +42586,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42100,6 +42662,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42131,6 +42695,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42273,6 +42839,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42304,6 +42872,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42417,6 +42987,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42448,6 +43020,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42623,6 +43197,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42654,6 +43230,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42719,6 +43297,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42750,6 +43330,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42809,6 +43391,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42840,6 +43424,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42905,6 +43491,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42936,6 +43524,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -42999,6 +43589,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43030,6 +43622,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43416,6 +44010,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43447,6 +44043,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43513,6 +44111,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43544,6 +44144,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43610,6 +44212,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43641,6 +44245,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43703,6 +44309,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43734,6 +44342,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43800,6 +44410,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43831,6 +44443,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43893,6 +44507,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -43924,6 +44540,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44020,6 +44638,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44051,6 +44671,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44111,6 +44733,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44142,6 +44766,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44206,6 +44832,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44237,6 +44865,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44506,6 +45136,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44537,6 +45169,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44657,6 +45291,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44688,6 +45324,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44815,6 +45453,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44846,6 +45486,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44877,6 +45519,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -44997,6 +45641,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -45028,6 +45674,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -45104,6 +45752,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -45135,6 +45785,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -45752,6 +46404,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -45783,6 +46437,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -45814,6 +46470,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -45921,6 +46579,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -45952,6 +46612,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46028,6 +46690,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46059,6 +46723,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46185,6 +46851,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46216,6 +46884,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46247,6 +46917,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46354,6 +47026,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46385,6 +47059,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46461,6 +47137,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46492,6 +47170,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46707,6 +47387,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46738,6 +47420,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46769,6 +47453,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46876,6 +47562,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46907,6 +47595,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -46983,6 +47673,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47014,6 +47706,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47114,6 +47808,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47145,6 +47841,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47272,6 +47970,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47303,6 +48003,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47334,6 +48036,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47441,6 +48145,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47472,6 +48178,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47548,6 +48256,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47579,6 +48289,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47707,6 +48419,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47738,6 +48452,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47769,6 +48485,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47876,6 +48594,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47907,6 +48627,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -47983,6 +48705,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48014,6 +48738,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48140,6 +48866,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48171,6 +48899,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48202,6 +48932,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48309,6 +49041,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48340,6 +49074,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48416,6 +49152,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48447,6 +49185,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48573,6 +49313,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48604,6 +49346,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48635,6 +49379,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48742,6 +49488,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48773,6 +49521,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48849,6 +49599,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -48880,6 +49632,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49006,6 +49760,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49037,6 +49793,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49068,6 +49826,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49175,6 +49935,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49206,6 +49968,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49282,6 +50046,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49313,6 +50079,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49439,6 +50207,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49470,6 +50240,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49501,6 +50273,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49608,6 +50382,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49639,6 +50415,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49715,6 +50493,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49746,6 +50526,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49872,6 +50654,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49903,6 +50687,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -49934,6 +50720,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50041,6 +50829,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50072,6 +50862,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50148,6 +50940,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50179,6 +50973,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50287,6 +51083,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50318,6 +51116,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50438,6 +51238,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50469,6 +51271,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50500,6 +51304,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50624,6 +51430,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50655,6 +51463,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50728,6 +51538,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50759,6 +51571,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50918,6 +51732,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50949,6 +51765,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -50980,6 +51798,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -51300,6 +52120,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -51331,6 +52153,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -51786,6 +52610,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -51817,6 +52643,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -51848,6 +52676,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -51955,6 +52785,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -51986,6 +52818,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52062,6 +52896,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52093,6 +52929,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52219,6 +53057,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52250,6 +53090,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52281,6 +53123,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52388,6 +53232,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52419,6 +53265,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52495,6 +53343,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52526,6 +53376,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52698,6 +53550,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52729,6 +53583,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52790,6 +53646,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -52821,6 +53679,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53004,6 +53864,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53035,6 +53897,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53095,6 +53959,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53126,6 +53992,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53247,6 +54115,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53278,6 +54148,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53309,6 +54181,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53755,6 +54629,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53786,6 +54662,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53817,6 +54695,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53879,6 +54759,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -53910,6 +54792,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -54059,6 +54943,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -54090,6 +54976,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -54149,6 +55037,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };
@@ -54180,6 +55070,8 @@ export interface operations {
                         changed?: boolean;
                         /** @description A suggested next step, such as adding a health check. */
                         hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
                     };
                 };
             };

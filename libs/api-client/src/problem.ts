@@ -1,8 +1,11 @@
+import { readRemedy, type Remedy } from '#libs/errors';
+
 /** One validation error of a request, from the RFC 9457 extension `errors`. */
 export interface ProblemFault {
   readonly pointer: string;
   readonly message: string;
   readonly hint: string | undefined;
+  readonly remedy?: Remedy | undefined;
 }
 
 /** An error response of the API: a problem document (RFC 9457), or any other unsuccessful response. */
@@ -14,7 +17,7 @@ export class ApiProblem extends Error {
     readonly hint: string | undefined,
     readonly faults: readonly ProblemFault[],
     readonly traceId: string | undefined,
-    readonly overrideParameter?: string,
+    readonly remedy?: Remedy,
     readonly item?: { readonly index: number; readonly detail: string },
   ) {
     super(message);
@@ -30,6 +33,7 @@ export function problemFrom(status: number, body: unknown): ApiProblem {
     pointer: text(fault['pointer']) ?? '',
     message: text(fault['message']) ?? text(fault['detail']) ?? '',
     hint: text(fault['hint']),
+    remedy: readRemedy(fault['remedy']),
   }));
   const { index, detail } = isRecord(record['item']) ? record['item'] : parseFormerItem(text(record['detail']));
   return new ApiProblem(
@@ -39,7 +43,7 @@ export function problemFrom(status: number, body: unknown): ApiProblem {
     text(record['hint']),
     faults,
     text(record['traceId']),
-    text(record['overrideParameter']),
+    readRemedy(record['remedy']),
     typeof index === 'number' && typeof detail === 'string' ? { index, detail } : undefined,
   );
 }

@@ -1,10 +1,12 @@
 import type { ErrorCode } from './catalogue.js';
+import type { Remedy } from './remedy.js';
 
 /** An error in one input field: its location (JSON Pointer, RFC 6901), the problem, and how to fix it. */
 export interface FieldFault {
   readonly pointer: string;
   readonly message: string;
   readonly hint?: string;
+  readonly remedy?: Remedy;
 }
 
 /** The item of a change set that was refused, and the message without the item's number. */
@@ -14,13 +16,12 @@ export interface RefusedItem {
 }
 
 export interface DomainErrorOptions {
-  /** How to fix the problem, in one sentence. */
+  /** How to fix the problem. A hint that names a request or a parameter comes from `advise`, with its remedy. */
   readonly hint?: string;
+  readonly remedy?: Remedy;
   readonly faults?: readonly FieldFault[];
   /** Seconds after which the request may be retried. */
   readonly retryAfterSeconds?: number;
-  /** A query parameter with which the request would be accepted anyway. */
-  readonly overrideParameter?: string | undefined;
   readonly item?: RefusedItem;
   readonly cause?: unknown;
 }
@@ -28,9 +29,9 @@ export interface DomainErrorOptions {
 /** An expected error with a message for users. Each app maps the code to a status, and never interprets the message. */
 export class DomainError extends Error {
   readonly hint: string | undefined;
+  readonly remedy: Remedy | undefined;
   readonly faults: readonly FieldFault[];
   readonly retryAfterSeconds: number | undefined;
-  readonly overrideParameter: string | undefined;
   readonly item: RefusedItem | undefined;
 
   constructor(
@@ -41,9 +42,9 @@ export class DomainError extends Error {
     super(message, options.cause === undefined ? undefined : { cause: options.cause });
     this.name = 'DomainError';
     this.hint = options.hint;
+    this.remedy = options.remedy;
     this.faults = options.faults ?? [];
     this.retryAfterSeconds = options.retryAfterSeconds;
-    this.overrideParameter = options.overrideParameter;
     this.item = options.item;
   }
 }

@@ -1,4 +1,12 @@
-import { type DomainError, ERROR_CATALOGUE, type ErrorCode, type FieldFault, type RefusedItem } from '#libs/errors';
+import {
+  adviceOf,
+  type DomainError,
+  ERROR_CATALOGUE,
+  type ErrorCode,
+  type FieldFault,
+  type RefusedItem,
+  type Remedy,
+} from '#libs/errors';
 
 /** The body of every API error response (RFC 9457). */
 export interface ProblemBody {
@@ -9,6 +17,7 @@ export interface ProblemBody {
   readonly detail: string;
   readonly instance: string;
   readonly hint?: string;
+  readonly remedy?: Remedy;
   readonly errors?: FieldFault[];
   readonly overrideParameter?: string;
   readonly item?: RefusedItem;
@@ -28,6 +37,8 @@ export function problemOf(error: DomainError, instance: string, traceId: string)
     .slice(0, ERRORS_MAX)
     .map((fault) => ({ ...fault, pointer: shorten(fault.pointer), message: shorten(fault.message) }));
   const omission = error.faults.length > ERRORS_MAX ? ` Only the first ${ERRORS_MAX} errors are listed.` : '';
+  const override =
+    error.code === 'address-in-use' ? error.remedy?.find((part) => part.kind === 'repeat-with') : undefined;
   return {
     type: `/problems/${error.code}`,
     title,
@@ -35,9 +46,9 @@ export function problemOf(error: DomainError, instance: string, traceId: string)
     code: error.code,
     detail: `${shorten(error.message)}${omission}`,
     instance,
-    ...(error.hint === undefined ? {} : { hint: error.hint }),
+    ...adviceOf(error),
     ...(errors.length === 0 ? {} : { errors }),
-    ...(error.overrideParameter === undefined ? {} : { overrideParameter: error.overrideParameter }),
+    ...(override !== undefined && { overrideParameter: override.parameter }),
     ...(error.item === undefined ? {} : { item: { ...error.item, detail: shorten(error.item.detail) } }),
     traceId,
   };

@@ -1,5 +1,6 @@
 import type { Schemas } from '#libs/api-client';
 import { ApiProblem, unwrap } from '#libs/api-client';
+import type { ReceivedAdvice } from '#libs/errors';
 import { changeQuery, controlledQuery, idempotent, type ControlledOptions } from '../change.js';
 import { inDocumentWords } from '../cli-words.js';
 import { UsageError } from '../exit-codes.js';
@@ -171,21 +172,27 @@ const ITEM = /^\/items\/(\d+)(?:\/body)?(.*)$/;
 function faultsOf(problem: ApiProblem, edits: readonly Edit[]): DocumentFault[] {
   if (problem.status === 401 || problem.status === 403 || problem.status === 412) return [];
   const [only] = edits;
-  const located = problem.faults.flatMap(({ pointer, message, hint }) => {
+  const located = problem.faults.flatMap((fault) => {
+    const { pointer, message } = fault;
     const [, item, inner = ''] = ITEM.exec(pointer) ?? [];
     const edit = item === undefined ? (edits.length === 1 ? only : undefined) : edits[Number(item)];
     return edit === undefined
       ? []
-      : [faultIn(edit, item === undefined ? pointer : inner, message, hint ?? problem.hint)];
+      : [faultIn(edit, item === undefined ? pointer : inner, message, fault.hint === undefined ? problem : fault)];
   });
   if (located.length > 0) return located;
   if (problem.item === undefined) return [];
   const edit = edits[problem.item.index];
-  return edit === undefined ? [] : [faultIn(edit, '', `${edit.title}: ${problem.item.detail}`, problem.hint)];
+  return edit === undefined ? [] : [faultIn(edit, '', `${edit.title}: ${problem.item.detail}`, problem)];
 }
 
-function faultIn({ source, base, title }: Edit, pointer: string, message: string, advice?: string): DocumentFault {
-  const hint = advice === undefined ? undefined : inDocumentWords(advice);
+function faultIn(
+  { source, base, title }: Edit,
+  pointer: string,
+  message: string,
+  advice: ReceivedAdvice = {},
+): DocumentFault {
+  const hint = inDocumentWords(advice);
   const whole = `${base}${pointer}`;
   if (source === null) return { place: title, pointer, message, hint };
   return { place: source.place(whole), pointer: whole, message, hint };

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
+import type { Advice, Remedy } from '#libs/errors';
 import { etagOf } from '../platform/http/headers/etag.js';
 import { isFinished, type Operation } from '../records/operations/operation.js';
 import { type OperationView, toOperationView } from '../records/operations/operation.dto.js';
@@ -20,10 +21,11 @@ export interface OperationAnswer<V> {
   readonly changed?: boolean;
   /** A suggested next step, if there is one. */
   readonly hint?: string;
+  readonly remedy?: Remedy;
 }
 
 /** A suggested next step for the user who made a change, or null. */
-export type Advice = string | null | Promise<string | null>;
+export type Hint = Advice | string | null | Promise<string | null>;
 
 export interface AnswerTerms<T, V> {
   readonly waitSeconds: number;
@@ -31,7 +33,7 @@ export interface AnswerTerms<T, V> {
   /** Reads the API view of the object after the wait. Returns null if the object was deleted. */
   readonly view: (object: T) => Promise<V | null>;
   /** Returns advice for the user who made the change, or null. */
-  readonly hint?: (object: T) => Advice;
+  readonly hint?: (object: T) => Hint;
 }
 
 const RETRY_SECONDS = '1';
@@ -70,7 +72,7 @@ export class ChangeAnswers {
     void reply.header('x-changed', String(result.isChanged));
     const { operation, revision, isChanged: changed } = result;
     const advice = describeTrial(result) ?? (await terms.hint?.(result.object)) ?? null;
-    const hint = advice === null ? {} : { hint: advice };
+    const hint = typeof advice === 'string' ? { hint: advice } : advice;
     const impact = result.impact === null ? null : toImpactView(result.impact);
     if (operation === null) {
       void reply.status(200).header('x-dry-run', 'true');

@@ -24,7 +24,7 @@ import { PreferWait } from '../platform/http/headers/prefer.js';
 import { ListQuery } from '../platform/http/lists/list.dto.js';
 import type { Page } from '../platform/http/lists/paginate.js';
 import { Changes, Creates, Lists, Refuses, Shows } from '../platform/http/openapi.js';
-import { type Advice, ChangeAnswers, type OperationAnswer } from './change-answers.js';
+import { type Hint, ChangeAnswers, type OperationAnswer } from './change-answers.js';
 import { ChangesService } from './changes.service.js';
 import type { ObjectChanges } from './kinds/configuration-kind.js';
 import { Operates } from './operates.js';
@@ -56,7 +56,7 @@ export interface Views<Row, View, Item> {
   view(row: Row): View | Promise<View>;
   views(rows: readonly Row[]): Item[] | Promise<Item[]>;
   /** Returns advice for the user who created or changed the object, or null. */
-  hint?(row: Row): Advice;
+  hint?(row: Row): Hint;
   /** Removes from a view what this user may not read. Responses to changes are not restricted. */
   restrict?<Shown extends View | Item>(actor: Actor, shown: Shown): Shown;
 }
@@ -93,7 +93,7 @@ export function objectRoutes<New, Patched, View, Item>({
     ) {}
 
     private readonly view = (row: Row): Promise<View> => Promise.resolve(this.shown.view(row));
-    private readonly hint = (row: Row): Advice => this.shown.hint?.(row) ?? null;
+    private readonly hint = (row: Row): Hint => this.shown.hint?.(row) ?? null;
 
     @ApiOperation({ summary: summaries.list })
     @Get()

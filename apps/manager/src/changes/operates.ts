@@ -2,6 +2,7 @@ import { applyDecorators, type Type } from '@nestjs/common';
 import { ApiExtraModels, ApiHeader, ApiResponse, getSchemaPath } from '@nestjs/swagger';
 import { OperationView } from '../records/operations/operation.dto.js';
 import { ImpactView, MachinePlanView } from './change.dto.js';
+import { REMEDY_DESCRIPTION, RemedyPartView } from '../platform/http/problems/remedy.dto.js';
 
 const changedSchema = (type: Type): object => ({
   type: 'object',
@@ -23,6 +24,7 @@ const changedSchema = (type: Type): object => ({
     revision: { type: 'integer', nullable: true, description: 'The configuration revision that the change created.' },
     changed: { type: 'boolean', description: 'False if everything was already as requested.' },
     hint: { type: 'string', description: 'A suggested next step, such as adding a health check.' },
+    remedy: { type: 'array', items: { $ref: getSchemaPath(RemedyPartView) }, description: REMEDY_DESCRIPTION },
   },
 });
 

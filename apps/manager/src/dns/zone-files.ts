@@ -1,5 +1,5 @@
 import { describeRemarks, type DnsRecord, DnsFault, examineZoneFile } from '#libs/dns';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { ERRORS_MAX } from '#libs/nest-kit';
 import { readField } from './dns-input.js';
 
@@ -33,7 +33,7 @@ export function readZoneFileField(text: string, zone: string, skipsFaultyLines: 
     const count = faults.length === 1 ? 'One line' : `${faults.length} lines`;
     throw new DomainError('invalid-input', `${count} of the zone file cannot be imported.`, {
       faults: describeRemarks(faults, ERRORS_MAX).map((fault) => ({ pointer: POINTER, message: `${fault}.` })),
-      hint: 'Correct the file, or send "skipFaultyLines": true to import the other lines.',
+      ...advise`Correct the file, or ${actions.repeatWith('skipFaultyLines')} to import the other lines.`,
     });
   });
 }

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { ChangesService } from '../changes/changes.service.js';
 import { type Actor, recordedActor } from '../platform/actor/actor.js';
 import { newId } from '../platform/common/new-id.js';
@@ -122,7 +122,9 @@ function assertUnfinished(run: HaRun | null): HaRun {
 function assertStartable({ obstacles, warnings }: Plan, { acceptWarnings }: StartHaRun): void {
   if (obstacles.length > 0) throw new DomainError('conflict', obstacles.join(' '), { hint: 'Nothing was changed.' });
   if (warnings.length === 0 || acceptWarnings === true) return;
-  throw new DomainError('node-test-failed', warnings.join(' '), {
-    hint: 'Fix the causes, or start despite the warnings (acceptWarnings).',
-  });
+  throw new DomainError(
+    'node-test-failed',
+    warnings.join(' '),
+    advise`Fix the causes, or ${actions.repeatWith('acceptWarnings')}.`,
+  );
 }

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import { durationText } from '#libs/domain';
-import { DomainError } from '#libs/errors';
+import { adviceOf, DomainError } from '#libs/errors';
 import { BackgroundLoop } from '../platform/common/background-loop.js';
 import { Clock } from '../platform/config/clock.js';
 import { Transactor } from '../platform/database/transactor.js';
@@ -51,7 +51,7 @@ export class HaWatch extends BackgroundLoop {
       if (next.isDone === true || step.startedAt === undefined) this.runSoon();
     } catch (error) {
       if (!(error instanceof DomainError) || error.code === 'unavailable') throw error;
-      const failure = { message: `${step.title}: ${error.message}`, hint: error.hint ?? RESUME };
+      const failure = { message: `${step.title}: ${error.message}`, hint: RESUME, ...adviceOf(error) };
       await this.store(run, { ...step, detail: error.message }, failure);
     }
   }
@@ -120,7 +120,7 @@ export class HaWatch extends BackgroundLoop {
         severity: 'error',
         subject: REDUNDANCY,
         message,
-        hint: failure.hint,
+        hint: failure.remedy === undefined ? failure.hint : RESUME,
       });
     });
   }

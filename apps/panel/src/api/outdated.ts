@@ -18,10 +18,10 @@ export const OUTDATED = 'precondition-failed';
  */
 export class Outdated extends ApiProblem {
   constructor(
-    { status, code, message, hint, faults, traceId }: ApiProblem,
+    { status, code, message, hint, faults, traceId, remedy }: ApiProblem,
     readonly now: Shared | null,
   ) {
-    super(status, code, message, hint, faults, traceId);
+    super(status, code, message, hint, faults, traceId, remedy);
   }
 }
 

@@ -5,4 +5,5 @@ import { ApiProblem } from '#libs/api-client/browser';
  * that the user can override.
  */
 export const isTakenElsewhere = (error: unknown): boolean =>
-  error instanceof ApiProblem && error.overrideParameter === 'insistOnAddresses';
+  error instanceof ApiProblem &&
+  error.remedy?.some((part) => part.kind === 'repeat-with' && part.parameter === 'insistOnAddresses') === true;

@@ -1,18 +1,14 @@
+import { type ReceivedAdvice, wordAdvice } from '#libs/errors';
 import { texts } from '../texts/index.js';
 
-/** Rewrites an API hint so that it names the panel's pages and buttons. */
-export const inPanelWords = (hint: string | null | undefined): string =>
-  texts.advice.reduce(
-    (text, [pattern, words]) =>
-      typeof words === 'string' ? text.replace(pattern, words) : text.replace(pattern, words),
-    hint ?? '',
-  );
+/** Words advice from the API with the panel's pages and buttons. */
+export const inPanelWords = (advice: ReceivedAdvice): string => wordAdvice(advice, texts.remedyWords) ?? '';
 
 export const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
 
 /** Appends a hint to a message as a separate sentence. */
-export const withHint = (message: string, hint: string | null | undefined): string => {
-  const words = inPanelWords(hint);
+export const withHint = (message: string, advice: ReceivedAdvice): string => {
+  const words = inPanelWords(advice);
   return words === '' ? message : `${message.replace(/(?<![.!?:])$/, '.')} ${words}`;
 };
 

@@ -4,7 +4,6 @@ import { Link } from '@tanstack/react-router';
 import type { ReactElement } from 'react';
 import { alarmsQuery } from '../api/machines.js';
 import { texts } from '../texts/index.js';
-import { inPanelWords } from './advice.js';
 import { pageOfAlarm, type AlarmPage } from './alarm-pages.js';
 
 /** The maximum number of alarms shown. More alarms would push the page's content out of view. */
@@ -27,7 +26,7 @@ export function AreaAlarms({ of }: { of: readonly AlarmPage[] }): ReactElement |
           variant={severity === 'error' ? 'danger' : 'warning'}
           title={message}
         >
-          {inPanelWords(hint)}
+          {hint}
         </Alert>
       ))}
       {alarms.length > SHOWN && <Link to="/alarms">{texts.dashboard.more(alarms.length - SHOWN)}</Link>}

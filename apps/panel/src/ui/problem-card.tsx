@@ -27,12 +27,12 @@ export function ProblemCard({ error, onRetry }: { error: Error; onRetry?: () => 
       }
     >
       {problem === null && <p>{error.message}</p>}
-      {problem?.hint !== undefined && <p>{inPanelWords(problem.hint)}</p>}
+      {problem?.hint !== undefined && <p>{inPanelWords(problem)}</p>}
       {faults.length > 0 && (
         <ul>
-          {faults.map(({ pointer, message, hint }) => (
+          {faults.map(({ pointer, message, ...advice }) => (
             <li key={`${pointer} ${message}`}>
-              <strong>{fieldWords(pointer, labels)}</strong> {withHint(message, hint)}
+              <strong>{fieldWords(pointer, labels)}</strong> {withHint(message, advice)}
             </li>
           ))}
         </ul>

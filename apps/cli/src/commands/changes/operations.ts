@@ -67,7 +67,7 @@ function printOperation({ printer }: Session, operation: Schemas['OperationView'
     by: actor.tokenName ?? actor.userName,
     started: createdAt,
     finished: finishedAt,
-    ...(error === null ? {} : { error: error.message, hint: error.hint === null ? null : inCliWords(error.hint) }),
+    ...(error === null ? {} : { error: error.message, hint: inCliWords(error) ?? null }),
     ...(warning === null ? {} : { warning }),
     ...(result === null ? {} : { result }),
     steps: steps.map((step) => ({ state: step.state, step: step.title, detail: step.detail })),

@@ -7,6 +7,7 @@ import { type ChangeOptions, isAwaited, secondsOf } from '../../change.js';
 import { EXIT, OperationFailed } from '../../exit-codes.js';
 import { safeText } from '../../output/table.js';
 import type { Session } from '../../session.js';
+import { inCliWords } from '../../cli-words.js';
 
 type Run = Schemas['HaRunView'];
 
@@ -40,9 +41,10 @@ export async function reportHaRun(session: Session, started: Run, options: Chang
   const summary = `${run.title}: ${run.state}. ${run.failure?.message ?? ''}`.trim();
   if (isAwaited(options) && run.state === 'running')
     throw new OperationFailed(summary, 'directorate ha status --wait', EXIT.stillRunning);
-  if (isAwaited(options) && run.state !== 'succeeded') throw new OperationFailed(summary, run.failure?.hint);
+  if (isAwaited(options) && run.state !== 'succeeded')
+    throw new OperationFailed(summary, inCliWords(run.failure ?? {}));
   printer.note(safeText(summary));
-  if (run.failure !== null) printer.note(safeText(`→ ${run.failure.hint}`));
+  if (run.failure !== null) printer.note(safeText(`→ ${inCliWords(run.failure)}`));
 }
 
 const withHost = (url: string, address: string): string =>

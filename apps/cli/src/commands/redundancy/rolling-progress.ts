@@ -49,9 +49,9 @@ export function printRun({ printer }: Session, run: Run, { mustSucceed = false }
   const { kind, state, isCancelling, failure } = run;
   printer.table(run, run.steps, progressColumns(run));
   const summary = `Rolling ${kind}: ${isCancelling ? 'cancelling' : state}.${failure === null ? '' : ` ${failure.message}`}`;
-  if (mustSucceed && state !== 'succeeded') throw new OperationFailed(summary, failure?.hint);
+  if (mustSucceed && state !== 'succeeded') throw new OperationFailed(summary, inCliWords(failure ?? {}));
   printer.note(safeText(summary));
-  if (failure !== null) printer.note(safeText(`→ ${inCliWords(failure.hint)}`));
+  if (failure !== null) printer.note(safeText(`→ ${inCliWords(failure)}`));
 }
 
 /** Prints the progress of a run until it ends. The run restarts the manager itself, so an outage of the API is expected. */

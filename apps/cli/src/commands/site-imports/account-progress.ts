@@ -3,6 +3,7 @@ import { EXIT, OperationFailed } from '../../exit-codes.js';
 import { sizeText } from '../../output/sizes.js';
 import { type Column, renderTable, safeText } from '../../output/table.js';
 import type { Session } from '../../session.js';
+import { inCliWords } from '../../cli-words.js';
 
 export type AccountImport = Schemas['AccountImportView'];
 type Site = Schemas['PlannedSiteView'];
@@ -115,6 +116,6 @@ export async function followImport(session: Session, begun: AccountImport, deadl
   if (current.failure === null) return current;
   throw new OperationFailed(
     current.failure.message,
-    current.failure.hint ?? 'Fix the cause, and repeat the command. It continues where it stopped.',
+    inCliWords(current.failure) ?? 'Fix the cause, and repeat the command. It continues where it stopped.',
   );
 }

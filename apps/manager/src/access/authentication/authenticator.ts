@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { isWithin } from '#libs/domain';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import { Clock } from '../../platform/config/clock.js';
 import type { Actor, CredentialIds } from '../../platform/actor/actor.js';
@@ -57,9 +57,11 @@ export class Authenticator {
     if (authorization === undefined && cookie !== undefined) return this.byCookie(cookie, credentials, caller);
     const secret = /^Bearer +(\S+)$/i.exec(authorization ?? '')?.[1];
     if (secret === undefined) {
-      throw new DomainError('unauthenticated', 'No credentials were sent.', {
-        hint: 'Send `Authorization: Bearer <token>`. To get a token, use POST /api/v1/sessions or POST /api/v1/tokens.',
-      });
+      throw new DomainError(
+        'unauthenticated',
+        'No credentials were sent.',
+        advise`${actions.sendHeader('Authorization')}.`,
+      );
     }
     const kind = bearerKind(secret);
     const actor =

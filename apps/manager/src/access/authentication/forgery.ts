@@ -1,5 +1,5 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 
 /** The header that carries the CSRF token. Only our own pages can read the token, so other sites cannot send it. */
 export const CSRF_HEADER = 'x-csrf-token';
@@ -27,7 +27,9 @@ export function assertNotForged(request: SuspectRequest, secret: string): void {
   const expected = Buffer.from(csrfTokenOf(secret));
   const sent = Buffer.from(request.csrfToken ?? '');
   if (!isElsewhere && sent.length === expected.length && timingSafeEqual(sent, expected)) return;
-  throw new DomainError('forgery-suspected', `The request has a session cookie but no valid ${CSRF_HEADER} header.`, {
-    hint: `Send the csrfToken from GET /api/v1/sessions/current in the ${CSRF_HEADER} header, from a page served by this manager.`,
-  });
+  throw new DomainError(
+    'forgery-suspected',
+    `The request has a session cookie but no valid ${CSRF_HEADER} header.`,
+    advise`${actions.sendHeader('X-CSRF-Token')}.`,
+  );
 }

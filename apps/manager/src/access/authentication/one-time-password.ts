@@ -1,4 +1,4 @@
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { Actor } from '../../platform/actor/actor.js';
 
 /** Refuses a user who still has a one-time password. Such a password may only be used to set a new one. */
@@ -7,8 +7,6 @@ export function assertOwnPassword({ userName, mustChangePassword }: Actor): void
   throw new DomainError(
     'password-change-required',
     `User ${userName} has a one-time password and must replace it first.`,
-    {
-      hint: 'Set a new password with POST /api/v1/users/me/password, with `directorate password`, or in the panel.',
-    },
+    advise`Set a new password ${actions.call('users.changePassword')}.`,
   );
 }

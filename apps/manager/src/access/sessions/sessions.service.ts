@@ -1,6 +1,6 @@
 import { setTimeout } from 'node:timers/promises';
 import { Inject, Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { type EntityManager, In, LessThan, MoreThan } from 'typeorm';
 import { AuditService } from '../../records/audit/audit.service.js';
 import { newId } from '../../platform/common/new-id.js';
@@ -56,7 +56,7 @@ const wrong = (): DomainError =>
 const secondFactorRequired = (): DomainError =>
   new DomainError('second-factor-required', 'The password is correct, but a second-factor code is also required.', {
     faults: [{ pointer: '/code', message: 'is required' }],
-    hint: 'Send the six digits that the authenticator app shows, or a recovery code.',
+    ...advise`${actions.repeatWith('code', 'CODE')}. Use the six digits that the authenticator app shows, or a recovery code.`,
   });
 
 /**

@@ -1,7 +1,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { adviceOf, DomainError } from '#libs/errors';
 import { shownDomain } from '#libs/sites';
 import type { Change, Changed } from '../../changes/change.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -141,7 +141,7 @@ async function pointAtOrder<T>(work: Promise<T>, move: (pointer: string) => stri
     if (error.code === 'invalid-input') throw invalidInput(faults);
     throw new DomainError(error.code, error.message, {
       faults,
-      ...(error.hint === undefined ? {} : { hint: error.hint }),
+      ...adviceOf(error),
     });
   }
 }

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { Clock } from '../../platform/config/clock.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
@@ -75,9 +75,11 @@ export class ChangeSetRepository {
   async lockOpen(tx: EntityManager, id: string): Promise<ChangeSet> {
     const found = await this.lock(tx, id);
     if (found.state === 'open') return found;
-    throw new DomainError('conflict', `The change set ${found.title} has already been applied.`, {
-      hint: 'Create a new one with POST /api/v1/change-sets.',
-    });
+    throw new DomainError(
+      'conflict',
+      `The change set ${found.title} has already been applied.`,
+      advise`Create a new one ${actions.call('changeSets.create')}.`,
+    );
   }
 
   /** Lists change sets older than the id `before`, newest first. */

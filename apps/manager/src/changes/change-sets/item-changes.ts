@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { adviceOf, DomainError } from '#libs/errors';
 import { kindOf, nounOf, writeScopeOf } from '#libs/kinds';
 import type { Actor } from '../../platform/actor/actor.js';
 import type { Change, ChangeTerms } from '../change.js';
@@ -72,9 +72,8 @@ function inItem(error: DomainError, index: number): DomainError {
   const faults = error.faults.map((fault) => ({ ...fault, pointer: `/items/${index}/body${fault.pointer}` }));
   return new DomainError(error.code, `Item ${index + 1}: ${error.message}`, {
     faults,
-    ...(error.hint === undefined ? {} : { hint: error.hint }),
+    ...adviceOf(error),
     item: { index, detail: error.message },
-    overrideParameter: error.overrideParameter,
     cause: error,
   });
 }

@@ -1,4 +1,4 @@
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { Impact } from '../impact.js';
 
 /** Limits on how much one change may affect without explicit confirmation. */
@@ -27,7 +27,9 @@ export function assertWithin(radius: BlastRadius, impact: Impact, enabledServers
     `${services} ${services === 1 ? 'service' : 'services'} (limit: ${maxServices})`,
     `${servers} of ${enabledServers} active servers (limit: ${maxServers}, or ${maxServerPercent} %)`,
   ];
-  throw new DomainError('blast-radius', `This change affects ${ofServices} and removes traffic from ${ofServers}.`, {
-    hint: 'If this is intended, send it again with confirmBlastRadius=true. PATCH /api/v1/change-control sets the limits.',
-  });
+  throw new DomainError(
+    'blast-radius',
+    `This change affects ${ofServices} and removes traffic from ${ofServers}.`,
+    advise`If this is intended, ${actions.repeatWith('confirmBlastRadius')}. You can set the limits ${actions.call('changeControl.patch')}.`,
+  );
 }

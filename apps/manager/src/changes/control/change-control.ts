@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { isSiteOwner } from '../../platform/actor/customers.js';
 import { ConfigurationHistory } from '../model/configuration-history.js';
@@ -95,11 +95,12 @@ export class ChangeControl {
 
 function waits({ number, title, confirmBy, createdAt, ageSeconds }: WaitingRevision, why: string): DomainError {
   const given = ((confirmBy ?? createdAt).getTime() - createdAt.getTime()) / 1000;
+  const id = String(number);
   return new DomainError(
     'revision-unconfirmed',
     `Revision ${number} (${title}) is waiting for confirmation until ${confirmBy?.toISOString() ?? ''}. ${why}`,
     {
-      hint: `POST /api/v1/revisions/${number}/confirm keeps it; /undo takes it back at once.`,
+      ...advise`Confirm it ${actions.call('confirmations.confirm', { id })}, or undo it at once ${actions.call('revisions.undo', { id })}.`,
       retryAfterSeconds: Math.max(1, Math.ceil(given - ageSeconds)),
     },
   );

@@ -13,7 +13,7 @@ import type { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { type Condition, type ListRules, type Page, paginate } from '../../platform/http/lists/paginate.js';
 import type { OperationSubject } from '../../records/operations/operation.js';
 import type { Change, ChangeTerms } from '../change.js';
-import type { Advice } from '../change-answers.js';
+import type { Hint } from '../change-answers.js';
 import { withReadableSpec } from '../readable-spec.js';
 import { hideSecrets } from '../hide-secrets.js';
 import { type ConfigurationKind, editsOf } from './configuration-kind.js';
@@ -100,7 +100,7 @@ export abstract class KindObjects<Row extends SpecEntity, Written extends object
   }
 
   /** Returns advice for the user who created or changed the object, or null. */
-  hint(_row: Row): Advice {
+  hint(_row: Row): Hint {
     return null;
   }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -145,9 +145,11 @@ export class RevisionRepository {
 }
 
 const unknown = (number: number): DomainError =>
-  new DomainError('not-found', `There is no revision ${number}.`, {
-    hint: 'Old revisions are deleted. GET /api/v1/revisions lists the remaining ones.',
-  });
+  new DomainError(
+    'not-found',
+    `There is no revision ${number}.`,
+    advise`Old revisions are deleted. See the remaining ones ${actions.call('revisions.list')}.`,
+  );
 
 function toRevision(row: RevisionRow): Revision {
   const { number, title, action, actor, state, reason } = row;

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { addressesResult } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { actions, advise, DomainError, messageOf } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import type { Actor } from '../../platform/actor/actor.js';
 import { MachineQuestions } from '../commands/machine-questions.js';
@@ -108,12 +108,10 @@ function taken(strangers: readonly Holder[]): DomainError {
   const list = strangers.map(({ address, mac }) => `${address} (${mac})`).join(', ');
   const [first, ...others] = strangers;
   const said = `Another host on the network segment already uses ${first?.address ?? ''} (MAC ${first?.mac ?? ''}).`;
-  const hint =
-    'Choose another address, or remove it from that host. You can find the MAC in your switches or with "ip neighbour". If this is a ' +
-    'false positive, such as a router that answers for every address, send it again with insistOnAddresses=true.';
+  const advice = advise`Choose another address, or remove it from that host. You can find the MAC in your switches or with "ip neighbour". If this is a false positive, such as a router that answers for every address, ${actions.repeatWith('insistOnAddresses')}.`;
   return new DomainError(
     'address-in-use',
     others.length === 0 ? said : `Other hosts on the network segment already use ${list}.`,
-    { hint, overrideParameter: 'insistOnAddresses' },
+    advice,
   );
 }

@@ -1,6 +1,6 @@
 import { Controller, Get, Query } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { RequireScope } from '../../platform/actor/auth.decorators.js';
 import { Clock } from '../../platform/config/clock.js';
 import { momentIn, NO_MOMENT } from '../../platform/http/lists/moment.js';
@@ -51,7 +51,11 @@ export class StatisticsController {
     if (length > MOST_VALUES) {
       const message = `is too small for this time range: it gives ${length} values, and the limit is ${MOST_VALUES}`;
       throw invalidInput([
-        { pointer: '/query/step', message, hint: 'Ask for a shorter time range, or for step=auto.' },
+        {
+          pointer: '/query/step',
+          message,
+          ...advise`Ask for a shorter time range, or ${actions.repeatWith('step', 'auto')}.`,
+        },
       ]);
     }
     const id = subject.id ?? '';

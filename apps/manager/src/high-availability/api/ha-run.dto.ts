@@ -1,9 +1,11 @@
 import { ApiProperty } from '@nestjs/swagger';
+import type { Remedy } from '#libs/errors';
 import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import { type Facts, findManagerNode } from '../rules/facts.js';
 import { assignAddresses, listStores } from '../rules/layout.js';
 import { needsMailAddress, needsSiteAddress } from '../rules/public-addresses.js';
 import { type HaRun, RUN_STATES, type Step } from '../rules/run.js';
+import { RemedyProperty } from '../../platform/http/problems/remedy.dto.js';
 
 const STEP_STATES = ['pending', 'running', 'done', 'stopped'] as const;
 
@@ -23,6 +25,9 @@ export class HaStepView {
 export class HaFailureView {
   message!: string;
   hint!: string;
+
+  @RemedyProperty()
+  remedy?: Remedy;
 }
 
 /** The change of the address at which the panel and the API answer. */

@@ -1,5 +1,6 @@
 import type { PackageSet } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
+import type { Remedy } from '#libs/errors';
 import type { OperationActor } from '../../platform/actor/actor.js';
 
 export const RUN_STATES = ['running', 'succeeded', 'failed', 'cancelled'] as const;
@@ -55,6 +56,7 @@ export interface Step extends PlannedStep {
 export interface Failure {
   readonly message: string;
   readonly hint: string;
+  readonly remedy?: Remedy;
 }
 
 /** The two servers. The first one runs the manager and has the data when the run starts. */

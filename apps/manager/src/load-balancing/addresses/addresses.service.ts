@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type AddressFamily, canonicalAddress, familyOf, hostPrefixLength, splitPrefix } from '#libs/domain';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import type { Actor } from '../../platform/actor/actor.js';
 import type { Change, ChangeTerms } from '../../changes/change.js';
@@ -187,9 +187,11 @@ export class AddressesService {
       work: async (tx) => {
         const object = await this.lock(tx, id, precondition);
         if (object.purpose === 'quorum-ip') {
-          throw new DomainError('address-in-use', `${object.address} is the quorum IP.`, {
-            hint: 'Choose another quorum IP with PUT /api/v1/cluster. That frees this address.',
-          });
+          throw new DomainError(
+            'address-in-use',
+            `${object.address} is the quorum IP.`,
+            advise`Choose another quorum IP ${actions.call('cluster.setUp')}. That frees this address.`,
+          );
         }
         const user = await findAddressUser(tx, object.address);
         if (user !== null)

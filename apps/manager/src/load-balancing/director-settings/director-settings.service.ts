@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { type EntityManager, IsNull } from 'typeorm';
 import type { Actor } from '../../platform/actor/actor.js';
 import type { Change, ChangeTerms } from '../../changes/change.js';
@@ -19,7 +19,7 @@ import { settingsFaults } from './settings-rules.js';
 
 const ONE_FOR_ALL = {
   message: 'must be the same for all directors',
-  hint: 'Change it in the settings of all directors: PATCH /api/v1/director-settings.',
+  ...advise`Change it in the settings of all directors ${actions.call('directorSettings.patch')}.`,
 };
 
 /** Manages the cluster-wide director settings and the overrides of individual directors. */

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { NodeLoad } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { capacityWithout, type CarryingServer } from '#libs/pool';
 import type { EntityManager } from 'typeorm';
 import { Clock } from '../../platform/config/clock.js';
@@ -50,9 +50,11 @@ export class CapacityGuard {
     const overloads = await this.overloads(tx, leavingIds);
     if (overloads.length === 0) return;
     const sums = overloads.map(({ serviceName, reason }) => `${serviceName}: ${reason}`);
-    throw new DomainError('capacity', sums.join(' '), {
-      hint: 'Drain fewer servers at once, add servers first, or send "ignoreCapacity": true to accept the overload.',
-    });
+    throw new DomainError(
+      'capacity',
+      sums.join(' '),
+      advise`Drain fewer servers at once, add servers first, or ${actions.repeatWith('ignoreCapacity')} to accept the overload.`,
+    );
   }
 
   /** Returns null if the server is not a node of the cluster, or if its node has no recent report. */

@@ -1,3 +1,4 @@
+import { actions, advise } from '#libs/errors';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { DrainSubject } from './drain.js';
 import type { StartDrain } from './drain.dto.js';
@@ -21,8 +22,8 @@ export function subjectOf({ subject: spec, thenDelete }: StartDrain): DrainSubje
   }
   if (realServerId !== undefined) return { virtualServiceId, realServerId };
   if (thenDelete === true) return { virtualServiceId };
-  const wholes = 'A whole service can be drained only in order to delete it, with "thenDelete": true.';
-  throw invalidInput([{ pointer: '/subject/realServerId', message: 'is also required', hint: wholes }]);
+  const advice = advise`A whole service can be drained only in order to delete it. To do that, ${actions.repeatWith('thenDelete')}.`;
+  throw invalidInput([{ pointer: '/subject/realServerId', message: 'is also required', ...advice }]);
 }
 
 /** Allows `thenDelete` only for a real server or a virtual service, and not together with `hold`. */

@@ -133,7 +133,7 @@ export class DrainSteps {
       severity: 'warning',
       message,
       subject: { type: 'virtual-service', id: server.virtualServiceId, name: server.name },
-      hint: `Release it with POST /api/v1/drains/${drain.id}/release, or use the drain mode firm or immediate.`,
+      hint: `Release it under Load balancing or with "directorate drains release ${drain.id}", or use the drain mode firm or immediate.`,
     });
   }
 

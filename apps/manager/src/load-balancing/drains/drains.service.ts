@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { DrainMode } from '#libs/domain';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { type Actor, mayDo } from '../../platform/actor/actor.js';
 import { objectName } from '../../platform/actor/granted-object.js';
@@ -133,7 +133,9 @@ function assertMayStart(actor: Actor, { thenDelete, subject }: StartDrain): void
   const { virtualServiceId } = subject;
   const object = virtualServiceId === undefined ? null : objectName('virtual-service', virtualServiceId);
   if (thenDelete !== true || mayDo(actor, 'services:write', object)) return;
-  throw new DomainError('forbidden', 'Deleting after a drain needs the scope services:write.', {
-    hint: 'Ask an admin for this scope, or drain without thenDelete.',
-  });
+  throw new DomainError(
+    'forbidden',
+    'Deleting after a drain needs the scope services:write.',
+    advise`Ask an admin for this scope, or ${actions.repeatWith('thenDelete', false)}.`,
+  );
 }

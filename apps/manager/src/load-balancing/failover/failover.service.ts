@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { canonicalAddress } from '#libs/domain';
-import { DomainError, messageOf } from '#libs/errors';
+import { actions, advise, DomainError, messageOf } from '#libs/errors';
 import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
 import type { ClusterView } from '../../fleet/machine-documents/cluster-view.js';
 import { ClusterViewReader } from '../../fleet/machine-documents/cluster-view.reader.js';
@@ -99,9 +99,11 @@ export class Failover {
     const { groups } = await this.view();
     const carried = groups.filter(({ directors }) => directors.some((one) => one.nodeId === id && one.isCarrier));
     if (carried.length === 0) {
-      throw new DomainError('conflict', `${name} holds no virtual IP that another director could take over.`, {
-        hint: 'GET /api/v1/failover shows which director has which virtual IP.',
-      });
+      throw new DomainError(
+        'conflict',
+        `${name} holds no virtual IP that another director could take over.`,
+        advise`See which director has which virtual IP ${actions.call('failover.get')}.`,
+      );
     }
     const [obstacle] = carried.flatMap((group) => handoverObstacle(group) ?? []);
     if (obstacle !== undefined) {

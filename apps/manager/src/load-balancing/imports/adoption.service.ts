@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { ImportedService } from '#libs/adopt';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { formatKey } from '#libs/ipvs';
 import type { EntityManager } from 'typeorm';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -96,11 +96,11 @@ export class AdoptionService {
 /** A service can be adopted only if the kernel tables of all directors are known. */
 function assertKnown(comparisons: readonly DirectorComparison[]): void {
   const silent = comparisons.find(({ presence }) => presence === 'unknown');
-  const hint = 'Check the directors with GET /api/v1/nodes, then adopt the service again.';
+  const advice = advise`Check the directors ${actions.call('nodes.list')}, then adopt the service again.`;
   if (comparisons.length === 0)
-    throw new DomainError('conflict', 'The cluster has no director that could adopt the service.', { hint });
+    throw new DomainError('conflict', 'The cluster has no director that could adopt the service.', advice);
   if (silent === undefined) return;
-  throw new DomainError('conflict', `${silent.directorName} has not reported its IPVS table recently.`, { hint });
+  throw new DomainError('conflict', `${silent.directorName} has not reported its IPVS table recently.`, advice);
 }
 
 function assertRemovalsAccepted(comparisons: readonly DirectorComparison[], areAccepted: boolean): void {
@@ -109,11 +109,11 @@ function assertRemovalsAccepted(comparisons: readonly DirectorComparison[], areA
   );
   const [first] = removals;
   if (first === undefined || areAccepted) return;
-  const hint = 'Add the missing real servers to the file and import it again, or send "acceptRemovals": true.';
+  const advice = advise`Add the missing real servers to the file and import it again, or ${actions.repeatWith('acceptRemovals')}.`;
   const count = removals.length === 1 ? 'a real server' : `${removals.length} real servers`;
   throw new DomainError(
     'confirmation-required',
     `Adopting the service would remove ${count} from the IPVS table: ${first.command}.`,
-    { hint },
+    advice,
   );
 }

@@ -1,5 +1,5 @@
 import { readIpvsadmSave, readKeepalived, readLdirectord, readTable, type Imported } from '#libs/adopt';
-import { DomainError, type FieldFault } from '#libs/errors';
+import { actions, advise, DomainError, type FieldFault } from '#libs/errors';
 import { formatKey } from '#libs/ipvs';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { CreateImport } from './import.dto.js';
@@ -34,8 +34,8 @@ function readDirector(directors: readonly ReportingDirector[]): Imported {
   }
   const { name, report } = director;
   if (report === null) {
-    const hint = 'Check the director with GET /api/v1/nodes, then import again.';
-    throw new DomainError('conflict', `${name} has not reported its IPVS table recently.`, { hint });
+    const advice = advise`Check the director ${actions.call('nodes.list')}, then import again.`;
+    throw new DomainError('conflict', `${name} has not reported its IPVS table recently.`, advice);
   }
   const foreign = new Set(
     report.virtualServices.filter(({ presence }) => presence === 'foreign').map(({ key }) => formatKey(key)),

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { adviceOf, DomainError } from '#libs/errors';
 import { type EntityManager, IsNull } from 'typeorm';
 import { assertSound, toIpvsService } from '../services/desired-service.js';
 import { ServiceSettings } from '../services/service-settings.js';
@@ -42,12 +42,13 @@ export class Followers {
 }
 
 function named(error: DomainError, service: string): DomainError {
-  const hint = error.hint ?? `Override the setting in ${service} first, or give that service another policy.`;
+  const hint = `Override the setting in ${service} first, or give that service another policy.`;
   return new DomainError(
     error.code,
     `The policy cannot be applied to the virtual service ${service}: ${error.message}`,
     {
       hint,
+      ...adviceOf(error),
       faults: error.faults,
       cause: error,
     },

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import type { Actor } from '../../platform/actor/actor.js';
 import type { Change, ChangeTerms } from '../../changes/change.js';
@@ -112,9 +112,11 @@ export class PoliciesService {
       work: async (tx) => {
         const object = await this.policies.lock(tx, id, precondition);
         if (object.isDefault) {
-          throw new DomainError('conflict', `${object.name} is the default policy of the cluster.`, {
-            hint: 'Choose another default with PUT /api/v1/policies/default first.',
-          });
+          throw new DomainError(
+            'conflict',
+            `${object.name} is the default policy of the cluster.`,
+            advise`Choose another default ${actions.call('policies.chooseDefault')} first.`,
+          );
         }
         const [service] = await this.followers.findServices(tx, object);
         if (service !== undefined) {

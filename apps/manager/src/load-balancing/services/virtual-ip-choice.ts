@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import { actions, advise } from '#libs/errors';
 import { AddressEntity } from '../addresses/address.entity.js';
 import { AddressesService } from '../addresses/addresses.service.js';
 import { addressInUse } from '../addresses/taken.js';
@@ -32,7 +33,7 @@ export class VirtualIpChoice {
       await this.addresses.add(tx, { address }, [], '/spec');
       return;
     }
-    const hint = 'Add it with POST /api/v1/addresses first, or send "createAddress": true.';
-    throw invalidInput([{ pointer, message: 'is not a virtual IP of the cluster', hint }]);
+    const advice = advise`Add it ${actions.call('addresses.create')} first, or ${actions.repeatWith('createAddress')}.`;
+    throw invalidInput([{ pointer, message: 'is not a virtual IP of the cluster', ...advice }]);
   }
 }

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { hashSecret, parseJoinKey, type JoinKey } from '#libs/join-key';
 import type { EntityManager } from 'typeorm';
 import { AuditService } from '../../records/audit/audit.service.js';
@@ -178,9 +178,11 @@ export class NodeJoiningService {
 
 function assertAcceptable({ clusterId, hostname }: JoinKey, cluster: ClusterRecord): void {
   if (cluster.name === null) {
-    throw new DomainError('cluster-not-set-up', 'Nodes cannot join until the cluster has a name and a quorum IP.', {
-      hint: 'Set the cluster up first: PUT /api/v1/cluster.',
-    });
+    throw new DomainError(
+      'cluster-not-set-up',
+      'Nodes cannot join until the cluster has a name and a quorum IP.',
+      advise`Set the cluster up first ${actions.call('cluster.setUp')}.`,
+    );
   }
   if (clusterId === null || clusterId === cluster.id) return;
   throw new DomainError('node-of-another-cluster', `${hostname} is a member of the cluster ${clusterId}.`, {

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { CheckResult } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { worstResult } from './manager-checks.js';
@@ -49,7 +49,10 @@ export class JoinTest {
 
 function refusal(bad: readonly CheckResult[], verdict: 'warn' | 'fail'): DomainError {
   const fix = bad.find(({ result }) => result === verdict)?.fix ?? '';
-  const hint = verdict === 'warn' ? `${fix} Or add the node despite the warnings (acceptWarnings).`.trim() : fix;
+  const advice =
+    verdict === 'warn'
+      ? advise`${fix && `${fix} `}To add the node as it is, ${actions.repeatWith('acceptWarnings')}.`
+      : { hint: fix };
   const message = bad.map(({ title, measured }) => `${title}: ${measured}`).join(' · ');
-  return new DomainError('node-test-failed', message.slice(0, 1500), { hint });
+  return new DomainError('node-test-failed', message.slice(0, 1500), advice);
 }

@@ -43,7 +43,7 @@ export class MaintenanceService {
         const machine = await this.member(tx, nodeId);
         if (machine.isInMaintenance) {
           throw new DomainError('conflict', `${name} is already in maintenance.`, {
-            hint: 'Change the duration with PATCH, or end the maintenance first.',
+            hint: 'Change the duration of the maintenance, or end it first.',
           });
         }
         hint = await this.guard.check(tx, machine, confirm);

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
@@ -20,9 +20,11 @@ export class MaintenanceGuard {
     await lockUntilCommit(tx, 'machine-documents');
     const { hazards, consequences } = await this.forecasts.predict(tx, id);
     if (hazards.length > 0 && confirm !== name) {
-      throw new DomainError('confirmation-required', hazards.join(' '), {
-        hint: `Bring the other nodes back first. Send the request again with confirm=${name} to start the maintenance anyway.`,
-      });
+      throw new DomainError(
+        'confirmation-required',
+        hazards.join(' '),
+        advise`Bring the other nodes back first. If you accept the outage, ${actions.repeatWith('confirm', name)}.`,
+      );
     }
     return describeShutdown(consequences);
   }

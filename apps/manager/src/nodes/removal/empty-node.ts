@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { leftOverText, sumOfLeftOvers } from '#libs/pool';
 import { MachineStatePublisher } from '../../fleet/machine-documents/machine-state-publisher.js';
 import type { Machine } from '../../fleet/machines/machine.js';
@@ -42,9 +42,11 @@ export class EmptyNode {
       return { line: awaited.map(({ reason }) => reason).join(' '), isDone: awaited.length === 0 };
     });
     if (unfinished !== null)
-      throw new DomainError('conflict', `${machine.name} was not removed, and stays drained. ${unfinished}`, {
-        hint: 'Send the request again when the address has moved, or remove the node with force=true.',
-      });
+      throw new DomainError(
+        'conflict',
+        `${machine.name} was not removed, and stays drained. ${unfinished}`,
+        advise`${actions.repeat()} when the address has moved. To remove the node now, ${actions.repeatWith('force')}.`,
+      );
   }
 
   /** Does not wait for closing connections. */

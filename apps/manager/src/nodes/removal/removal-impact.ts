@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { DocumentSections } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import type { Machine } from '../../fleet/machines/machine.js';
@@ -89,9 +89,7 @@ function refusal(name: string, losses: readonly string[], hazards: readonly stri
   return new DomainError(
     'confirmation-required',
     [`Without ${name}, ${losses.join(', and ')}.`, ...hazards].join(' '),
-    {
-      hint: `Send the request again with confirm=${name} if you want that.`,
-    },
+    advise`If you want that, ${actions.repeatWith('confirm', name)}.`,
   );
 }
 

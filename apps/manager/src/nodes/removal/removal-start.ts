@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { AuditService } from '../../records/audit/audit.service.js';
 import { type Actor, recordedActor } from '../../platform/actor/actor.js';
@@ -67,9 +67,11 @@ export class RemovalStart {
     const isJoining = state === 'joining';
     for (const { operationId, kind } of running) {
       if (!isForced && !isJoining && kind !== 'test') {
-        throw new DomainError('node-busy', `Another operation on ${name} is still running: ${operationId}.`, {
-          hint: 'Wait until it has ended, or remove the node with force=true.',
-        });
+        throw new DomainError(
+          'node-busy',
+          `Another operation on ${name} is still running: ${operationId}.`,
+          advise`Wait until it has ended, or ${actions.repeatWith('force')}.`,
+        );
       }
       const message = `${name} is being removed.`;
       await this.operations.fail(operationId, { code: 'cancelled', message, hint: null }, tx);

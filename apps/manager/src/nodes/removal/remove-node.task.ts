@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
 import { CommandRepository } from '../../fleet/commands/command.repository.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -113,9 +113,11 @@ export class RemoveNodeTask extends TaskHandler {
       await this.machineWait.forAnswers(operationId, LEAVE_PATIENCE_MS);
     } catch (error) {
       if (!(error instanceof DomainError) || error.code !== 'command-timeout') throw error;
-      throw new DomainError('command-timeout', `${name} has not confirmed that it left. ${error.message}`, {
-        hint: 'If the node is gone for good, remove it with force=true; otherwise send the same request again.',
-      });
+      throw new DomainError(
+        'command-timeout',
+        `${name} has not confirmed that it left. ${error.message}`,
+        advise`If the node is gone for good, ${actions.repeatWith('force')}. Otherwise ${actions.repeat()}.`,
+      );
     }
   }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError, messageOf } from '#libs/errors';
+import { actions, advise, DomainError, messageOf } from '#libs/errors';
 import type { JoinKey } from '#libs/join-key';
 import { readCluster } from '../../fleet/cluster/read-cluster.js';
 import { Clock } from '../../platform/config/clock.js';
@@ -114,8 +114,10 @@ export class AddNodeTask extends TaskHandler {
       }
     });
     if (password !== null) return password;
-    throw new DomainError('unavailable', `Cannot create the node's Redis user: ${fault}`, {
-      hint: 'Check that Redis is running, then send the same request again.',
-    });
+    throw new DomainError(
+      'unavailable',
+      `Cannot create the node's Redis user: ${fault}`,
+      advise`Check that Redis is running, then ${actions.repeat()}.`,
+    );
   }
 }

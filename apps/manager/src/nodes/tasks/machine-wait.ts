@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { isResent } from '../../fleet/commands/command-ending.js';
 import { CommandRepository } from '../../fleet/commands/command.repository.js';
 import { Transactor } from '../../platform/database/transactor.js';
@@ -29,9 +29,11 @@ export class MachineWait {
       return Promise.resolve(seen !== null && seen.observedAt > (joinedAt ?? new Date(0)) ? seen : null);
     });
     if (heard !== null) return;
-    throw new DomainError('node-unreachable', `${name} is enrolled, but has not reported through its queue.`, {
-      hint: 'Check that the node can reach the Redis port on the manager, then send the same request again.',
-    });
+    throw new DomainError(
+      'node-unreachable',
+      `${name} is enrolled, but has not reported through its queue.`,
+      advise`Check that the node can reach the Redis port on the manager, then ${actions.repeat()}.`,
+    );
   }
 
   /**

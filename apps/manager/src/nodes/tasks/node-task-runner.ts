@@ -1,5 +1,5 @@
 import { Inject, Injectable, Logger, type OnApplicationBootstrap, type OnApplicationShutdown } from '@nestjs/common';
-import { DomainError, messageOf } from '#libs/errors';
+import { actions, adviceOf, advise, DomainError, messageOf } from '#libs/errors';
 import { refusalOfDatabase } from '../../platform/http/problems/database-errors.js';
 import type { OperationFailure } from '../../records/operations/operation.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
@@ -83,12 +83,12 @@ export class NodeTaskRunner implements OnApplicationBootstrap, OnApplicationShut
   }
 
   private failureOf(operationId: string, error: unknown): OperationFailure {
-    if (error instanceof DomainError) return { code: error.code, message: error.message, hint: error.hint ?? null };
+    if (error instanceof DomainError) return { code: error.code, message: error.message, ...adviceOf(error) };
     this.logger.error(
       `Operation ${operationId}: ${messageOf(error)}`,
       error instanceof Error ? error.stack : undefined,
     );
-    const hint = "Check the manager's log for details, then send the same request again.";
-    return { code: 'internal', message: 'The operation failed because of an internal error.', hint };
+    const advice = advise`Check the manager's log for details, then ${actions.repeat()}.`;
+    return { code: 'internal', message: 'The operation failed because of an internal error.', ...advice };
   }
 }

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { createHash, randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { type EntityManager, LessThan } from 'typeorm';
 import { canonicalJson } from '../common/canonical-json.js';
 import { Clock } from '../config/clock.js';
@@ -152,9 +152,11 @@ export class IdempotencyService extends BackgroundLoop {
  */
 function withoutAnswer(operationId: string | null): StoredAnswer {
   if (operationId === null) {
-    throw new DomainError('conflict', 'This request was carried out, but its response was lost.', {
-      hint: 'GET the object to see the result.',
-    });
+    throw new DomainError(
+      'conflict',
+      'This request was carried out, but its response was lost.',
+      advise`${actions.reload()} to see the result.`,
+    );
   }
   const location = `/api/v1/operations/${operationId}`;
   return {
@@ -165,9 +167,11 @@ function withoutAnswer(operationId: string | null): StoredAnswer {
 }
 
 const inProgress = (): DomainError =>
-  new DomainError('idempotency-in-progress', 'The first request with this key is still in progress.', {
-    hint: 'Wait a moment, then send it again with the same key.',
-  });
+  new DomainError(
+    'idempotency-in-progress',
+    'The first request with this key is still in progress.',
+    advise`Wait a moment, then ${actions.repeat()} with the same key.`,
+  );
 
 const nameOf = ({ actorId, key }: Pick<RequestIdentity, 'actorId' | 'key'>): string => `${actorId} ${key}`;
 

@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { FastifyReply } from 'fastify';
 
 const MOST_STREAMS = 256;
@@ -18,7 +18,7 @@ export class EventStreams {
   send(reply: FastifyReply, make: (gone: AbortSignal) => AsyncIterable<string>): void {
     if (this.open >= MOST_STREAMS) {
       throw new DomainError('too-many-requests', `The limit of ${MOST_STREAMS} open event streams has been reached.`, {
-        hint: 'Close another stream, or poll GET /api/v1/events?since=<id> instead.',
+        ...advise`Close another stream, or poll the events ${actions.call('events.list', { fields: { since: '<id>' } })}.`,
         retryAfterSeconds: BUSY_SECONDS,
       });
     }

@@ -1,5 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, Matches } from 'class-validator';
+import { adviceOf, type Remedy } from '#libs/errors';
 import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { ObjectView } from '../../platform/http/bodies/object.dto.js';
 import { IsLine, Optional } from '../../platform/http/bodies/text.js';
@@ -7,10 +8,12 @@ import {
   isSecretResult,
   type Operation,
   OPERATION_STATES,
+  type OperationFailure,
   type OperationState,
   STEP_STATES,
   type StepState,
 } from './operation.js';
+import { RemedyProperty } from '../../platform/http/problems/remedy.dto.js';
 
 export class ActorView {
   userId!: string;
@@ -58,6 +61,9 @@ export class FailureView {
 
   message!: string;
   hint!: string | null;
+
+  @RemedyProperty()
+  remedy?: Remedy;
 }
 
 export class LaggingNodeView {
@@ -137,6 +143,13 @@ export class OperationsQuery extends ListQuery {
   subjectId?: string;
 }
 
+export const toFailureView = (error: OperationFailure): FailureView => ({
+  code: error.code,
+  message: error.message,
+  hint: null,
+  ...adviceOf(error),
+});
+
 export function toOperationView(operation: Operation): OperationView {
   const { error } = operation;
   return {
@@ -151,6 +164,6 @@ export function toOperationView(operation: Operation): OperationView {
       finishedAt,
     })),
     log: operation.log.map(({ at, line }) => ({ at, line })),
-    error: error === null ? null : { code: error.code, message: error.message, hint: error.hint ?? null },
+    error: error === null ? null : toFailureView(error),
   };
 }

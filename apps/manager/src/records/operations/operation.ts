@@ -1,3 +1,4 @@
+import type { Remedy } from '#libs/errors';
 import type { OperationActor } from '../../platform/actor/actor.js';
 
 export const OPERATION_STATES = ['running', 'succeeded', 'failed', 'cancelled'] as const;
@@ -11,6 +12,7 @@ export interface OperationFailure {
   readonly code: string;
   readonly message: string;
   readonly hint?: string | null;
+  readonly remedy?: Remedy;
 }
 
 export interface OperationSubject {

@@ -1,4 +1,4 @@
-import type { FieldFault } from '#libs/errors';
+import { actions, advise, type FieldFault } from '#libs/errors';
 import type { NetworkAddress, SectionContext } from '../../fleet/machine-documents/cluster-view.js';
 import { findRoutedNetwork } from '../../fleet/machine-documents/routed-addresses.js';
 import { describeReservedAddress } from '../../load-balancing/addresses/network-places.js';
@@ -66,7 +66,7 @@ function nodeRefusal(id: string, place: number, group: GroupSpec, { machines, ot
     ? null
     : {
         message: `names ${name}, which has not finished joining`,
-        hint: 'Send the request again after the node has joined.',
+        ...advise`${actions.repeat()} after the node has joined.`,
       };
 }
 

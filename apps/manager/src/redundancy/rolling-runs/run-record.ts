@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import { API_WORDS, wordRemedy } from '#libs/errors';
 import type { OperationActor } from '../../platform/actor/actor.js';
 import { AlarmsService } from '../../records/alarms/alarms.service.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
@@ -46,14 +47,15 @@ export class RunRecord {
       const cancelled = { code: 'cancelled', message: 'The run was cancelled.', hint: 'Resume it to continue.' };
       return this.operations.fail(operationId, cancelled, tx);
     }
-    const { message, hint } = run.failure;
-    await this.operations.fail(operationId, { code: 'command-failed', message, hint }, tx);
+    const { message, hint, remedy } = run.failure;
+    await this.operations.fail(operationId, { code: 'command-failed', ...run.failure }, tx);
     await this.alarms.raise(tx, {
       code: 'rolling-stopped',
       severity: 'error',
       subject: REDUNDANCY,
       message: `The rolling ${run.kind} has stopped. ${message}`,
-      hint,
+      // An alarm has one hint for all clients.
+      hint: remedy === undefined ? hint : wordRemedy(remedy, { ...API_WORDS, call: () => 'with that option' }),
     });
   }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { type Actor, recordedActor } from '../../platform/actor/actor.js';
@@ -157,9 +157,11 @@ function assertStartable(obstacles: readonly string[], unaccepted: readonly Step
   if (obstacles.length > 0) throw new DomainError('conflict', obstacles.join(' '));
   const outages = unaccepted.flatMap(({ name, outages: own }) => own.map(({ text }) => `${name}: ${text}`));
   if (outages.length === 0) return;
-  throw new DomainError('confirmation-required', outages.join(' '), {
-    hint: 'Leave these nodes out, or add redundancy first. Send the request again with acceptOutage=true to start anyway.',
-  });
+  throw new DomainError(
+    'confirmation-required',
+    outages.join(' '),
+    advise`Leave these nodes out, or add redundancy first. To start anyway, ${actions.repeatWith('acceptOutage')}.`,
+  );
 }
 
 const audited = ({ kind, state, isCancelling, version, terms, steps }: RollingRun): object => ({

@@ -1,5 +1,6 @@
 import { Column, Entity } from 'typeorm';
 import type { AccountSurvey, CommandPayload, ImportPart } from '#libs/contracts';
+import type { Remedy } from '#libs/errors';
 import type { OperationActor } from '../../platform/actor/actor.js';
 import { VersionedEntity } from '../../platform/database/versioned.entity.js';
 
@@ -112,7 +113,7 @@ export interface ImportDetails {
     readonly version: string;
     readonly steps: readonly ImportStep[];
   } | null;
-  readonly failure: { readonly message: string; readonly hint: string | null } | null;
+  readonly failure: { readonly message: string; readonly hint: string | null; readonly remedy?: Remedy } | null;
 }
 
 /** The import of a whole account from one source (ADR 0060). */

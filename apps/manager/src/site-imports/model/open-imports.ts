@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { readOpenMoves } from '../../storage/model/site-move.repository.js';
 import { assertSitesAreRecovered } from '../../node-recovery/model/recovery.js';
@@ -29,8 +29,8 @@ export async function assertSiteIsIdle(
 ): Promise<void> {
   await assertSitesAreRecovered(tx, [{ id, name }]);
   if ((await readOpenMoves(tx)).some(({ siteId }) => siteId === id)) {
-    const hint = `Wait for the move to finish, or cancel it: POST /api/v1/sites/${id}/move/cancel.`;
-    throw new DomainError('conflict', `The site ${name} is being moved to another store.`, { hint });
+    const advice = advise`Wait for the move to finish, or cancel it ${actions.call('siteMoves.cancel', { id })}.`;
+    throw new DomainError('conflict', `The site ${name} is being moved to another store.`, advice);
   }
   if ((await openImports(tx)).some(({ site }) => site === name))
     throw new DomainError('conflict', `An import, a restore or a dump of ${name} is running.`, {

@@ -7,6 +7,7 @@ import { type ListRules, type Page, paginate } from '../../platform/http/lists/p
 import { OperationEntity } from '../../records/operations/operation.entity.js';
 import { listLogNotes, listResultNotes } from './operation-notes.js';
 import type { SiteActivityView } from './site-activity.dto.js';
+import { toFailureView } from '../../records/operations/operation.dto.js';
 
 const RULES: ListRules<OperationEntity> = {
   entity: OperationEntity,
@@ -62,6 +63,6 @@ function toDetails({ kind, actor, result, warning, error }: OperationEntity, lin
   return {
     userName: actor.userName,
     notes: [...new Set(notes)],
-    error: error && { code: error.code, message: error.message, hint: error.hint ?? null },
+    error: error && toFailureView(error),
   };
 }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { canonicalAddress, SITE_UIDS } from '#libs/domain';
-import { DomainError, type FieldFault } from '#libs/errors';
+import { actions, advise, DomainError, type FieldFault } from '#libs/errors';
 import {
   DOMAIN_MAX_LENGTH,
   DOMAIN_TOO_LONG,
@@ -303,9 +303,11 @@ async function storesOf(
   const stores = await rowsOf<{ id: string; name: string }>(tx, `SELECT id, name FROM store ${DEFAULT_FIRST}`);
   const [usual] = stores;
   if (usual === undefined) {
-    throw new DomainError('conflict', 'There is no store for the files of sites yet.', {
-      hint: 'Add one first: POST /api/v1/stores.',
-    });
+    throw new DomainError(
+      'conflict',
+      'There is no store for the files of sites yet.',
+      advise`Add one first ${actions.call('stores.create')}.`,
+    );
   }
   const faults: FieldFault[] = [];
   const chosen = inputs.map(({ spec }, index) => {
@@ -335,14 +337,14 @@ function chosenVirtualIp(
   { known, quorum }: { readonly known: readonly string[]; readonly quorum: readonly string[] },
   pointer: string,
 ): string {
-  const hint = 'Add a virtual IP first: POST /api/v1/addresses.';
+  const advice = advise`Add a virtual IP first ${actions.call('addresses.create')}.`;
   const address = wanted === undefined ? known[0] : canonicalAddress(wanted);
   if (address === undefined)
-    throw invalidInput([{ pointer, message: 'is missing, and the cluster has no virtual IP yet', hint }]);
+    throw invalidInput([{ pointer, message: 'is missing, and the cluster has no virtual IP yet', ...advice }]);
   if (known.includes(address)) return address;
   const isQuorum = quorum.includes(address);
   const message = isQuorum ? 'is the quorum IP, which sites cannot use' : 'is not a virtual IP of the cluster';
-  throw invalidInput([{ pointer, message, hint }]);
+  throw invalidInput([{ pointer, message, ...advice }]);
 }
 
 /** Validates the new virtual IP of a site and returns it in canonical form. */

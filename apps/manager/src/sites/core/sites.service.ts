@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { domainToASCII } from 'node:url';
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { kindOf } from '#libs/kinds';
 import { readDomain, servedNames, shownDomain } from '#libs/sites';
 import type { EntityManager } from 'typeorm';
@@ -461,8 +461,8 @@ async function assertStays(tx: EntityManager, site: SiteEntity, wanted: string):
   const [store] = await rowsOf<{ name: string }>(tx, 'SELECT name FROM store WHERE id = $1', [site.storeId]);
   if (store?.name === wanted) return;
   const message = `cannot be changed here: its files are on ${store?.name ?? ''}`;
-  const hint = `Move it: POST /api/v1/sites/${site.id}/move.`;
-  throw invalidInput([{ pointer: '/spec/store', message, hint }]);
+  const advice = advise`Move it ${actions.call('siteMoves.move', { id: site.id })}.`;
+  throw invalidInput([{ pointer: '/spec/store', message, ...advice }]);
 }
 
 /** Returns the stored certificate if the domains change, so that it is validated against the new ones. */

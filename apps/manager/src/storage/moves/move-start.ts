@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { readEntities } from '../../platform/database/prepared.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
@@ -118,8 +118,8 @@ export class MoveStart {
     const busy = found.filter(({ id }) => onTheirWay.has(id));
     const [first] = busy;
     if (first !== undefined && (!isWholeStore || busy.length === found.length)) {
-      const hint = `Wait for the move to finish, or cancel it: POST /api/v1/sites/${first.id}/move/cancel.`;
-      throw new DomainError('conflict', `The site ${first.name} is already being moved.`, { hint });
+      const advice = advise`Wait for the move to finish, or cancel it ${actions.call('siteMoves.cancel', { id: first.id })}.`;
+      throw new DomainError('conflict', `The site ${first.name} is already being moved.`, advice);
     }
     const archived = found.filter(({ state }) => state === 'archived');
     await assertSitesAreRecovered(tx, found);

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import { canonicalAddress } from '#libs/domain';
-import { DomainError, type FieldFault } from '#libs/errors';
+import { actions, advise, DomainError, type FieldFault } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
@@ -282,9 +282,11 @@ async function assertNoCopies(tx: EntityManager, { id, name }: Pick<StoreEntity,
   const [first] = copies;
   if (first === undefined) return;
   const more = copies.length === 1 ? '' : ` and ${copies.length - 1} more`;
-  throw new DomainError('conflict', `The store ${name} still holds copies of moved sites: ${first.name}${more}.`, {
-    hint: 'Delete these copies first: POST /api/v1/sites/{id}/move/release.',
-  });
+  throw new DomainError(
+    'conflict',
+    `The store ${name} still holds copies of moved sites: ${first.name}${more}.`,
+    advise`Delete these copies first ${actions.call('siteMoves.release')}.`,
+  );
 }
 
 async function assertEmpty(tx: EntityManager, { id, name }: StoreEntity): Promise<void> {

@@ -119,7 +119,7 @@ export function storeFull(
     hint:
       kind === 'external'
         ? 'Enlarge it on the external NFS server, or move sites to another store.'
-        : `Enlarge it with "directorate stores update ${name} --size …", or purge archived sites.`,
+        : `Enlarge it under Nodes → Storage or with "directorate stores update ${name} --size …", or purge archived sites.`,
   };
 }
 

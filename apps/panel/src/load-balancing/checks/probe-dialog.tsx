@@ -40,7 +40,7 @@ function Outcome({ operation }: { operation: Schemas['OperationView'] }): ReactE
   if (error !== null) {
     return (
       <p>
-        {error.message} {inPanelWords(error.hint)}
+        {error.message} {inPanelWords(error)}
       </p>
     );
   }

@@ -47,7 +47,7 @@ export function TransferResult({ what, started, onClose, ...props }: TransferRes
         )}
         {error !== null && (
           <Alert isInline variant="danger" title={error.message}>
-            {inPanelWords(error.hint)}
+            {inPanelWords(error)}
           </Alert>
         )}
         {state === 'succeeded' && (

@@ -10,6 +10,7 @@ import { OperationState } from '../../ui/operations/operation-state.js';
 import { Tick } from '../redundancy/rolling-runs/run-options.js';
 import { Remarks } from '../../ui/remarks.js';
 import { Steps } from './steps.js';
+import { inPanelWords } from '../../ui/advice.js';
 
 const t = texts.twoServers;
 
@@ -41,7 +42,7 @@ export function RunProgress({ run, onChange }: { run: Schemas['HaRunView']; onCh
           {t.progress(steps.filter((step) => step.state === 'done').length, steps.length)}
         </p>
       </div>
-      {failure !== null && <Remarks variant="danger" title={failure.message} lines={[failure.hint]} />}
+      {failure !== null && <Remarks variant="danger" title={failure.message} lines={[inPanelWords(failure)]} />}
       {state !== 'succeeded' && (
         <div className="page-actions">
           {state !== 'running' && (

@@ -102,7 +102,7 @@ export function PasteBox({ pasted: { text, key, error }, isLocked, onChange }: P
             {refusal === null ? (
               <HelperTextItem>{t.keyHelp}</HelperTextItem>
             ) : (
-              <HelperTextItem variant="error">{withHint(inFieldWords(refusal.message), refusal.hint)}</HelperTextItem>
+              <HelperTextItem variant="error">{withHint(inFieldWords(refusal.message), refusal)}</HelperTextItem>
             )}
           </HelperText>
         </FormHelperText>

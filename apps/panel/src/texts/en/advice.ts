@@ -1,66 +1,70 @@
-/** Maps API routes to the panel pages that do the same thing. */
-const PLACES: readonly (readonly [RegExp, string])[] = [
-  [/addresses/, 'Load balancing › Addresses'],
-  [/cluster/, 'Settings › Cluster'],
-  [/redundancy-groups/, 'High availability › Groups'],
-  [/(?:writer-roles|redundancy)/, 'High availability › Failover'],
-  [/nodes/, 'Nodes'],
-  [/stores/, 'Nodes › Storage'],
-  [/policies(?:\/default)?/, 'Policies'],
-  [/kernel-settings/, 'Settings'],
-  [/(?:director-settings|failover)/, 'Settings › Directors'],
-  [/revisions/, 'Activity › Revisions'],
-  [/virtual-services/, 'Load balancing'],
-];
+import type { Call, RemedyOperation, RemedyParameter, RemedyWords } from '#libs/errors';
 
-type Rewrite = readonly [RegExp, string | ((all: string, first: string) => string)];
+/** Where or how the panel does what an operation of the API does. */
+const PLACES: Readonly<Record<RemedyOperation, string | ((call: Call) => string)>> = {
+  'addresses.create': 'under Load balancing › Addresses',
+  'changeControl.patch': 'under Settings',
+  'changeSets.create': 'by staging a change',
+  'cluster.setUp': 'under Settings › Cluster',
+  'confirmations.confirm': 'under Activity › Revisions',
+  'directorSettings.listKernelSettings': 'under Settings',
+  'directorSettings.patch': 'under Settings › Directors',
+  'events.list': 'under Activity',
+  'failover.get': 'under Settings › Directors',
+  'nodes.list': 'under Nodes',
+  'policies.chooseDefault': 'under Policies',
+  'revisions.list': 'under Activity › Revisions',
+  'revisions.undo': 'on that page',
+  'rollingRun.resume': ({ fields }) =>
+    `and select “${fields?.cutConnections === true ? 'Cut connections' : 'Accept the outage'}”`,
+  'siteMoves.cancel': 'on the site’s page',
+  'siteMoves.move': 'under Sites',
+  'siteMoves.release': 'on the pages of these sites',
+  'stores.create': 'under Nodes › Storage',
+  'users.changePassword': 'under My account',
+  'virtualServices.create': ({ fields }) =>
+    fields?.spec?.ports === undefined ? 'under Load balancing' : `with the ports ${fields.spec.ports.join(', ')}`,
+  'virtualServices.patch': 'on the service’s page',
+  'writerRoles.list': 'under High availability › Failover',
+};
 
-/** These rules depend on the wording of the manager's hints. test/golden/hints.spec.ts checks that they still match. */
-export const PANEL_PHRASES: readonly Rewrite[] = [
-  [/Send `Authorization: Bearer .*/, 'Log in again.'],
-  [/\bsend "skipFaultyLines": true/, 'select “Skip faulty lines”'],
-  [/Send the csrfToken from .*/, 'Reload the page.'],
-  [/ with POST \/api\/v1\/users\/me\/password.*/, ' under My account.'],
-  [/ with POST \/api\/v1\/change-sets/, ''],
-  [/, send it again with confirmBlastRadius=true\. PATCH \S+ sets/, ', confirm it. Settings has'],
-  [/POST \S+\/confirm keeps it; \/undo takes it back at once/, 'Confirm or undo it under Activity › Revisions'],
-  [/: POST \/api\/v1\/sites\/\S+\/move\/cancel/, ' on the site’s page'],
-  [/: POST \/api\/v1\/sites\/\S+\/move\/release/, ' on the pages of these sites'],
-  [/: POST \/api\/v1\/sites\/\S+\/move/, ' under Sites'],
-  [/\bRelease it with POST \S+\/release/, 'Release it under Load balancing'],
-  [/\bsend it again with insistOnAddresses=true/, 'use it anyway'],
-  [/\bSend the request again with confirm=(.+) if you want that/, 'Type $1 if you want that'],
-  [
-    /\bSend the request again with confirm=\S+ to start the maintenance anyway/,
-    'You can also start the maintenance anyway',
-  ],
-  [/ with acceptOutage=true to start anyway/, ' and accept the outage'],
-  [/ with acceptOutage=true/, ' and select “Accept the outage”'],
-  [/ with cutConnections=true/, ' and select “Cut connections”'],
-  [/\b(it|the node) with force=true/, '$1 by force'],
-  [/\bor send "ignoreCapacity": true/, 'or drain anyway'],
-  [/\bor send "acceptRemovals": true/, 'or accept that they are removed'],
-  [/\bor send "createAddress": true/, 'or let it be added with the service'],
-  [/\bwithout thenDelete/, 'without deleting'],
-  [/ \(acceptWarnings\)/, ''],
-  [/, or for step=auto/, ''],
-  [/\bPOST \S+ with "ports": \["(\S+)"\]/, 'give it the ports $1'],
-  [/ with PATCH\b/, ''],
-  [/ with "directorate stores update [^"]*", or/, ' under Nodes › Storage, or'],
-  [/\bGET the object first and send .*/, 'Reload the page, then repeat your change.'],
-  [/\bGET the object (again|to see the result)/, 'Reload the page'],
-  [/\b([Ss])end the (?:same )?request again/, (_all: string, s: string) => (s === 'S' ? 'Try again' : 'try again')],
-];
+/** What the user does in the panel where a program would repeat its request with a parameter. */
+const CHOICES: Readonly<Record<RemedyParameter, string | ((value: string | boolean) => string)>> = {
+  acceptOutage: 'select “Accept the outage”',
+  acceptRemovals: 'accept that they are removed',
+  acceptWarnings: 'accept the warnings',
+  code: 'enter a code',
+  confirm: 'confirm it',
+  confirmBlastRadius: 'confirm it',
+  createAddress: 'let it be added with the service',
+  force: 'remove it by force',
+  ignoreCapacity: 'drain anyway',
+  insistOnAddresses: 'use it anyway',
+  skipFaultyLines: 'select “Skip faulty lines”',
+  step: 'use the automatic resolution',
+  thenDelete: (value) => (value === false ? 'drain without deleting' : 'delete the service'),
+};
 
-/** Rewrites the API's hints, which name requests and parameters, so that they name the panel's pages and buttons. */
+const remedyWords: RemedyWords = {
+  call: (call) => {
+    const place = PLACES[call.operation];
+    return typeof place === 'string' ? place : place(call);
+  },
+  repeat: 'try again',
+  repeatWith: (parameter, value) => {
+    const choice = CHOICES[parameter];
+    return typeof choice === 'string' ? choice : choice(value);
+  },
+  reload: 'reload the page',
+  sendHeader: {
+    Authorization: 'log in again',
+    'If-Match': 'reload the page, then repeat your change',
+    'X-CSRF-Token': 'reload the page',
+  },
+};
+
 export const advice = {
-  advice: [
-    ...PANEL_PHRASES,
-    ...PLACES.flatMap(([route, place]) => [
-      [new RegExp(`(?: with|:) (?:GET|POST|PUT|PATCH) /api/v1/${route.source}`), ` under ${place}`] as const,
-      [new RegExp(`(?:GET|POST|PUT|PATCH) /api/v1/${route.source}`), place] as const,
-    ]),
-  ] as readonly Rewrite[],
+  remedyWords,
   /** Separates the parts of a field's path, as in `Health › Checks 1 › Target`. */
   fieldPath: ' › ',
   labelled: (label: string) => `“${label}”`,

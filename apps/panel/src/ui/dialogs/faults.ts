@@ -17,7 +17,7 @@ export function faultAt(faults: readonly ProblemFault[], pointer: string): strin
     return at === pointer || at.startsWith(`${pointer}/`);
   });
   if (own.length === 0) return null;
-  return own.map(({ message, hint }) => withHint(capital(message), hint)).join(' ');
+  return own.map((fault) => withHint(capital(fault.message), fault)).join(' ');
 }
 
 export const useFault = (pointer: string | undefined): string | null => {

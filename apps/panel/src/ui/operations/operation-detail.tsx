@@ -70,7 +70,7 @@ export function OperationDetail({ operation }: { operation: Operation }): ReactE
       {state === 'running' && <Progress aria-label={`${t.progress}: ${title}`} value={percent} size="sm" />}
       {error !== null && (
         <Alert isInline variant={state === 'cancelled' ? 'warning' : 'danger'} title={error.message}>
-          {inPanelWords(error.hint)}
+          {inPanelWords(error)}
         </Alert>
       )}
       {warning !== null && <Alert isInline variant="warning" title={warning} />}

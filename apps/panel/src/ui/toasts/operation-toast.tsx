@@ -80,7 +80,7 @@ export function OperationToast({ operation, Offer, onClose }: OperationToastProp
       )}
       {how !== 'running' && <p>{warning === null ? texts.toasts.ended[how] : texts.toasts.stillPending}</p>}
       {warning !== null && !isCustomer && <p>{warning}</p>}
-      {error !== null && <p>{withHint(inFieldWords(error.message), error.hint)}</p>}
+      {error !== null && <p>{withHint(inFieldWords(error.message), error)}</p>}
     </Alert>
   );
 }

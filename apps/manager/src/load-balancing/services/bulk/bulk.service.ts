@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { adviceOf, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import type { Actor } from '../../../platform/actor/actor.js';
 import type { Change, ChangeTerms } from '../../../changes/change.js';
@@ -103,7 +103,7 @@ export class BulkServices {
 function ofService(error: DomainError, name: string, at: string): DomainError {
   const faults = error.faults.map((fault) => ({ ...fault, pointer: `${at}${fault.pointer}` }));
   return new DomainError(error.code, `${name}: ${error.message}`, {
-    ...(error.hint === undefined ? {} : { hint: error.hint }),
+    ...adviceOf(error),
     faults,
     cause: error,
   });

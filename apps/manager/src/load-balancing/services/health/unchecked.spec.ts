@@ -11,9 +11,9 @@ describe(uncheckedHint.name, () => {
     [{ protocol: 'sctp', port: 3868 }, '{"kind":"icmp"}'],
     [{ kind: 'firewall-mark', protocol: null, port: null }, '{"kind":"tcp","port":80}'],
   ] as const)('proposes for %j the check %s', (change, check) => {
-    const hint = uncheckedHint({ ...service, ...change });
+    const hint = uncheckedHint({ ...service, ...change })?.hint;
     expect(hint).toContain('x has no health check');
-    expect(hint).toContain(`"checks": [${check}]`);
+    expect(hint).toContain(`"checks":[${check}]`);
   });
 
   it('gives no hint when the servers have a health check', () => {

@@ -1,5 +1,5 @@
 import type { Protocol } from '#libs/domain';
-import type { FieldFault } from '#libs/errors';
+import { actions, advise, type FieldFault } from '#libs/errors';
 import { TEMPLATES, type TemplateSpec } from './service-templates.js';
 import type { CreateFromTemplate } from './from-template.dto.js';
 import { type CreateVirtualService, PersistenceSpec, type VirtualServiceSpec } from '../virtual-service.dto.js';
@@ -19,8 +19,8 @@ export function expandTemplate(input: CreateFromTemplate): CreateVirtualService[
   if (template === undefined) return { pointer: '/template', message: 'is not a known template' };
   if (template.spec.ports !== undefined) return [sharedService(input, template.spec)];
   if (template.services.length === 0 && template.name !== 'port-range') {
-    const hint = 'Use this template with POST /api/v1/virtual-services.';
-    return { pointer: '/template', message: 'creates a single service and needs its full spec', hint };
+    const advice = advise`Use this template ${actions.call('virtualServices.create')}.`;
+    return { pointer: '/template', message: 'creates a single service and needs its full spec', ...advice };
   }
   const servicePorts = template.name === 'port-range' ? rangeOf(input) : template.services;
   if (!Array.isArray(servicePorts)) return servicePorts as FieldFault;
@@ -79,8 +79,9 @@ function rangeOf({ protocol = 'tcp', fromPort, toPort }: CreateFromTemplate): Se
   if (toPort < fromPort) return { pointer: '/toPort', message: 'must not be less than fromPort' };
   const count = toPort - fromPort + 1;
   if (count > MOST_PORTS) {
-    const hint = `Create a single service instead: POST /api/v1/virtual-services with "ports": ["${protocol}/${fromPort}-${toPort}"].`;
-    return { pointer: '/toPort', message: `would create ${count} services, but the limit is ${MOST_PORTS}`, hint };
+    const fields = { spec: { ports: [`${protocol}/${fromPort}-${toPort}`] } };
+    const advice = advise`Create a single service instead, ${actions.call('virtualServices.create', { fields })}.`;
+    return { pointer: '/toPort', message: `would create ${count} services, but the limit is ${MOST_PORTS}`, ...advice };
   }
   return Array.from({ length: count }, (_, index) => ({ protocol, port: fromPort + index }));
 }

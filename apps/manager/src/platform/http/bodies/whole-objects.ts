@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { DomainError, ERROR_CATALOGUE, type ErrorCode } from '#libs/errors';
+import { actions, adviceOf, advise, DomainError, ERROR_CATALOGUE, type ErrorCode, readRemedy } from '#libs/errors';
 import { isApiCall } from '../api-call.js';
 import { remoteAddressOf } from '../remote-address.js';
 import { invalidInput } from '../problems/validation.pipe.js';
@@ -50,10 +50,10 @@ async function presentObject(request: FastifyRequest): Promise<Json | null> {
  */
 const isProblem = (status: number): boolean => status === 429 || status >= 500;
 
-function refusalIn({ code, detail, hint }: Json, retryAfterSeconds: number): DomainError {
+function refusalIn({ code, detail, hint, remedy }: Json, retryAfterSeconds: number): DomainError {
   const known = Object.keys(ERROR_CATALOGUE).find((one): one is ErrorCode => one === code) ?? 'internal';
   return new DomainError(known, String(detail), {
-    ...(typeof hint === 'string' ? { hint } : {}),
+    ...(typeof hint === 'string' && adviceOf({ hint, remedy: readRemedy(remedy) })),
     ...(known === 'internal' ? {} : { retryAfterSeconds }),
   });
 }
@@ -77,7 +77,7 @@ export function writable(body: Json, present: Json): Json {
   const { revision } = body;
   if (revision !== undefined && revision !== present['revision']) {
     const message = `The object is at revision ${JSON.stringify(present['revision'])}; you sent revision ${JSON.stringify(revision)}.`;
-    throw new DomainError('precondition-failed', message, { hint: 'GET the object again, then repeat your change.' });
+    throw new DomainError('precondition-failed', message, advise`${actions.reload()}, then repeat your change.`);
   }
   const changed = ['id', 'createdAt', 'updatedAt'].filter(
     (name) => Object.hasOwn(body, name) && !isDeepStrictEqual(body[name], present[name]),

@@ -1,6 +1,6 @@
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 
 /** The condition in an If-Match header: any revision, or one of these entity tags. */
 export type Precondition = { readonly kind: 'any' } | { readonly kind: 'tags'; readonly tags: readonly string[] };
@@ -14,9 +14,11 @@ export const etagOf = (revision: number): string => `"${revision}"`;
  */
 export function preconditionOf(header: string | undefined): Precondition {
   if (header === undefined || header.trim() === '') {
-    throw new DomainError('precondition-required', 'This change requires the If-Match header.', {
-      hint: 'GET the object first and send its ETag as If-Match. `If-Match: *` matches any revision.',
-    });
+    throw new DomainError(
+      'precondition-required',
+      'This change requires the If-Match header.',
+      advise`${actions.sendHeader('If-Match')}.`,
+    );
   }
   if (header.trim() === '*') return { kind: 'any' };
   return { kind: 'tags', tags: tagsIn(header) };
@@ -35,9 +37,7 @@ export function assertMatches(precondition: Precondition, revision: number): voi
   throw new DomainError(
     'precondition-failed',
     `The object has changed since you read it and is now at revision ${revision}.`,
-    {
-      hint: 'GET the object again, then repeat your change.',
-    },
+    advise`${actions.reload()}, then repeat your change.`,
   );
 }
 

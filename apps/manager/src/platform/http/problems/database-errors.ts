@@ -1,4 +1,4 @@
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { isWriteRefusal, sqlStateOf } from '../../database/sql-state.js';
 
 /** The SQLSTATE codes that indicate bad input, a conflict or an outage rather than a bug. */
@@ -13,9 +13,9 @@ const REFUSALS: Record<string, () => DomainError> = {
   '22P05': () => new DomainError('invalid-input', 'A text contains a character that cannot be stored.'),
   '22003': () => new DomainError('invalid-input', 'A number is out of range.'),
   '40001': () =>
-    new DomainError('conflict', 'The change collided with a concurrent change.', { hint: 'Send the request again.' }),
+    new DomainError('conflict', 'The change collided with a concurrent change.', advise`${actions.repeat()}.`),
   '40P01': () =>
-    new DomainError('conflict', 'The change collided with a concurrent change.', { hint: 'Send the request again.' }),
+    new DomainError('conflict', 'The change collided with a concurrent change.', advise`${actions.repeat()}.`),
   '57014': () => new DomainError('unavailable', 'The database took too long.', { hint: 'Try again.' }),
 };
 /**

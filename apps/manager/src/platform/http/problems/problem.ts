@@ -1,6 +1,7 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { ERROR_CATALOGUE, type ErrorCode } from '#libs/errors';
+import { ERROR_CATALOGUE, type ErrorCode, type Remedy } from '#libs/errors';
 import type { ProblemBody } from '#libs/nest-kit';
+import { RemedyProperty } from './remedy.dto.js';
 
 /**
  * An error in one field: its location (a JSON Pointer into the body, or `/query/<name>`), what is wrong, and how to fix
@@ -15,6 +16,9 @@ export class ProblemFault {
 
   @ApiPropertyOptional({ example: 'Choose a port from 1 to 65535.' })
   hint?: string;
+
+  @RemedyProperty()
+  remedy?: Remedy;
 }
 
 export class ProblemItem {
@@ -47,6 +51,9 @@ export class Problem implements ProblemBody {
 
   @ApiPropertyOptional({ example: 'Send the field in the format that the message describes.' })
   hint?: string;
+
+  @RemedyProperty()
+  remedy?: Remedy;
 
   @ApiPropertyOptional({ type: [ProblemFault] })
   errors?: ProblemFault[];

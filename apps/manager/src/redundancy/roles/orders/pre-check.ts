@@ -1,5 +1,5 @@
 import { durationText } from '#libs/domain';
-import { DomainError } from '#libs/errors';
+import { actions, advise, DomainError } from '#libs/errors';
 import { invalidInput } from '../../../platform/http/problems/validation.pipe.js';
 import type { RoleCandidateView, WriterRoleView } from '../api/writer-role.dto.js';
 import { lockText } from '../status/role-views.js';
@@ -36,9 +36,11 @@ export function candidateOf({ name, candidates }: WriterRoleView, nodeId: string
 }
 
 export const refusal = (obstacles: readonly string[]): DomainError =>
-  new DomainError('conflict', obstacles.join(' '), {
-    hint: 'Nothing was changed. GET /api/v1/writer-roles shows who holds each role, and who is ready.',
-  });
+  new DomainError(
+    'conflict',
+    obstacles.join(' '),
+    advise`Nothing was changed. See who holds each role, and who is ready, ${actions.call('writerRoles.list')}.`,
+  );
 
 export interface Wish {
   /** Defaults to the best candidate that is ready. */

@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
+import { actions, advise } from '#libs/errors';
 import type { ChangeResult } from '../../../changes/changes.service.js';
 import type { Actor } from '../../../platform/actor/actor.js';
 import { SYSTEM_ACTOR } from '../../../platform/actor/system-actor.js';
@@ -108,7 +109,7 @@ export class RoleMoves {
         await this.operations.skip(operationId, name, 'The node has not answered.', tx);
     }
     if (failure === null) return this.operations.succeed(operationId, null, tx);
-    const hint = 'The handover was cancelled. GET /api/v1/writer-roles shows where the role is now.';
-    return this.operations.fail(operationId, { code: 'command-failed', message: failure, hint }, tx);
+    const advice = advise`The handover was cancelled. See where the role is now ${actions.call('writerRoles.list')}.`;
+    return this.operations.fail(operationId, { code: 'command-failed', message: failure, ...advice }, tx);
   }
 }

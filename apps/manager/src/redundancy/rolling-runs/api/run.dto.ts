@@ -1,4 +1,5 @@
 import { ApiProperty } from '@nestjs/swagger';
+import type { Remedy } from '#libs/errors';
 import { ActorView } from '../../../records/operations/operation.dto.js';
 import {
   MOVE_KINDS,
@@ -11,6 +12,7 @@ import {
   STEP_PHASES,
   type StepPhase,
 } from '../rules/run.js';
+import { RemedyProperty } from '../../../platform/http/problems/remedy.dto.js';
 
 /** A writer role, or virtual IPs, that a node is expected to hand over. */
 export class RollingMoveView {
@@ -61,6 +63,9 @@ export class RollingFailureView {
 
   /** What to do. */
   hint!: string;
+
+  @RemedyProperty()
+  remedy?: Remedy;
 }
 
 /** A rolling reboot or a rolling upgrade. */

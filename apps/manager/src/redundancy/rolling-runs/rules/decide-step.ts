@@ -1,4 +1,5 @@
 import { durationText } from '#libs/domain';
+import { actions, type Advice, advise, extendAdvice } from '#libs/errors';
 import type { Readiness } from '../../../nodes/maintenance/maintenance.js';
 import type { Operation } from '../../../records/operations/operation.js';
 import type { ClusterFacts, NodeFacts } from './facts.js';
@@ -104,7 +105,7 @@ function waitForDrain(situation: Situation): Decision | null {
   return wait(
     situation,
     progress.reason,
-    `To cut the remaining connections, ${RESUME} with cutConnections=true.`,
+    advise`To cut the remaining connections, ${RESUME} ${actions.call('rollingRun.resume', { fields: { cutConnections: true } })}.`,
     drainSeconds,
   );
 }
@@ -114,11 +115,11 @@ function waitForSpare(situation: Situation, isDrained: boolean): Decision | null
   const unaccepted = findUnaccepted(situation, isDrained);
   if (unaccepted.length === 0) return null;
   const message = unaccepted.map(({ text }) => text).join(' ');
-  const hint = `Bring the other nodes back, then ${RESUME}. To accept the outage, resume it with acceptOutage=true.`;
+  const advice = advise`Bring the other nodes back, then ${RESUME}. To accept the outage, resume it ${actions.call('rollingRun.resume', { fields: { acceptOutage: true } })}.`;
   // The other servers of a service have failed during the drain, so its clients need this node back at once.
   const isNeeded =
     situation.step.phase === 'draining' && unaccepted.some(({ key }) => key.startsWith('virtual-service '));
-  return isNeeded ? stop(situation, { message, hint }) : wait(situation, message, hint);
+  return isNeeded ? stop(situation, { message, ...advice }) : wait(situation, message, advice);
 }
 
 const findUnaccepted = ({ run, node, step }: Situation, isDrained: boolean): Step['outages'] =>
@@ -250,12 +251,12 @@ function hasWaited({ step, cluster, managerStartedAt }: Situation, seconds: numb
 function wait(
   situation: Situation,
   detail: string,
-  hint: string,
+  advice: string | Advice,
   seconds = situation.run.terms.timeoutSeconds,
 ): Decision {
   if (!hasWaited(situation, seconds)) return { change: { detail } };
   const message = `${situation.node.name} timed out after ${durationText(seconds * 1000)}. ${detail}`;
-  return stop(situation, { message, hint });
+  return stop(situation, { message, ...(typeof advice === 'string' ? { hint: advice } : advice) });
 }
 
 /** A node that the run has only drained returns to service. One that may be broken stays in maintenance. */
@@ -265,7 +266,7 @@ function stop({ step, node }: Situation, reason: RunFailure | 'cancelled'): Deci
   const stays = node.maintenance === 'run' && !isReleased ? ` ${node.name} stays in maintenance.` : '';
   return {
     change: { detail: `${reason === 'cancelled' ? 'Cancelled.' : reason.message}${stays}` },
-    stop: reason === 'cancelled' ? reason : { ...reason, hint: `${reason.hint}${stays}` },
+    stop: reason === 'cancelled' ? reason : { ...reason, ...extendAdvice(reason, stays) },
     ...(isReleased ? { action: { kind: 'end-maintenance' } } : {}),
   };
 }

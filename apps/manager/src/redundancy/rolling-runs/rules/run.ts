@@ -1,3 +1,4 @@
+import type { Remedy } from '#libs/errors';
 import type { OperationActor } from '../../../platform/actor/actor.js';
 
 // These types are stored as JSON, and a run continues in a manager of the next release. Add only optional fields.
@@ -81,6 +82,7 @@ export interface Step {
 export interface RunFailure {
   readonly message: string;
   readonly hint: string;
+  readonly remedy?: Remedy;
 }
 
 /** A rolling reboot or a rolling upgrade. */

@@ -1,8 +1,10 @@
 import { ApiProperty } from '@nestjs/swagger';
+import type { Remedy } from '#libs/errors';
 import { ObjectView } from '../../../platform/http/bodies/object.dto.js';
 import { ImportSourceView } from '../../files/site-import.dto.js';
 import { IMPORT_STATES, type ImportState } from '../../model/account-import.js';
 import { AccountImportChoices } from './import-request.dto.js';
+import { RemedyProperty } from '../../../platform/http/problems/remedy.dto.js';
 
 export const IMPORT_STEP_STATES = ['pending', 'running', 'done', 'stopped'] as const;
 const BYTES = { type: 'integer', format: 'int64' } as const;
@@ -124,6 +126,9 @@ export class AccountImportFailureView {
 
   @ApiProperty(OPTIONAL_TEXT)
   hint!: string | null;
+
+  @RemedyProperty()
+  remedy?: Remedy;
 }
 
 export class FormerServerView {

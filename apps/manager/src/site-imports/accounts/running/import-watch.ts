@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { Injectable, type OnModuleInit } from '@nestjs/common';
 import { In } from 'typeorm';
 import { accountSurvey } from '#libs/contracts';
-import { DomainError, type ErrorCode } from '#libs/errors';
+import { adviceOf, DomainError, type ErrorCode } from '#libs/errors';
 import type { Command } from '../../../fleet/commands/command.js';
 import { CommandAnswers } from '../../../fleet/commands/command-answers.js';
 import { isResent } from '../../../fleet/commands/command-ending.js';
@@ -156,7 +156,7 @@ export class ImportWatch extends BackgroundLoop implements OnModuleInit {
         if (command?.finishedAt === null) await this.answers.cancel(tx, command, error.message);
       });
     const faults = error.faults.map(({ message }) => message).filter((message) => !error.message.includes(message));
-    const failure = { message: [`${step.title}:`, error.message, ...faults].join(' '), hint: error.hint ?? null };
+    const failure = { message: [`${step.title}:`, error.message, ...faults].join(' '), hint: null, ...adviceOf(error) };
     await this.store(entity, { step: { goal: step.goal, title: step.title }, details: { failure } });
   }
 

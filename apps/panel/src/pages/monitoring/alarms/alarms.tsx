@@ -8,7 +8,6 @@ import { usePaged } from '../../../api/pages.js';
 import { texts } from '../../../texts/index.js';
 import { ActionButton } from '../../../ui/action-button.js';
 import { useUrlChoice } from '../../../ui/url-parameter.js';
-import { inPanelWords } from '../../../ui/advice.js';
 import { Loaded, Nothing, Page } from '../../../ui/page.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
 import { SeverityLabel } from '../../../ui/severity-label.js';
@@ -39,7 +38,7 @@ const COLUMNS: readonly Column<Alarm>[] = [
       <div>
         {message.includes(subject.name) ? null : <strong>{subject.name} </strong>}
         {message}
-        <div className="soft">{inPanelWords(hint)}</div>
+        <div className="soft">{hint}</div>
         <ExpandableSection toggleText={t.runbook} toggleAriaLabel={`${t.runbook}: ${subject.name}`}>
           <p>{runbook.meaning}</p>
           <p>{runbook.effect}</p>

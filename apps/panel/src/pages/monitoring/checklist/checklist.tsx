@@ -3,7 +3,6 @@ import { Link, useNavigate } from '@tanstack/react-router';
 import { useState, type ReactElement } from 'react';
 import { texts } from '../../../texts/index.js';
 import { ActionButton } from '../../../ui/action-button.js';
-import { inPanelWords } from '../../../ui/advice.js';
 import { MissingPackages } from '../../../ui/missing-packages.js';
 import { Loaded, Page } from '../../../ui/page.js';
 import { StateLabel } from '../../../ui/state-label.js';
@@ -58,7 +57,7 @@ function StepLine({ step: { id, state, reason, isOptional }, isNext, siteId, onS
       <div className="grow">
         <strong>{title}</strong>
         {isOptional && state !== 'open' && <span className="soft"> · {t.states.optional}</span>}
-        {state !== 'done' && <div className="soft">{inPanelWords(reason) || why}</div>}
+        {state !== 'done' && <div className="soft">{reason || why}</div>}
       </div>
       {state === 'open' && action !== null && (
         <ActionButton scope={PLACES[id].scope} size="sm" variant={isNext ? 'primary' : 'secondary'} onClick={onStart}>

@@ -40,7 +40,7 @@ function RunProgress({ run, open }: { run: Run; open: (dialog: Dialog) => void }
       {isCancelling && <Alert isInline component="h3" variant="info" title={t.cancelling} />}
       {state === 'failed' && failure !== null && (
         <Alert isInline component="h3" variant="danger" title={failure.message}>
-          {inPanelWords(failure.hint)}
+          {inPanelWords(failure)}
         </Alert>
       )}
       <RunSteps run={run} />

@@ -10,6 +10,7 @@ import { FinalTasks } from './final-tasks.js';
 import { ImportActions } from './import-actions.js';
 import { ImportPlan } from './import-plan.js';
 import { ImportState } from './import-state.js';
+import { inPanelWords } from '../../../ui/advice.js';
 
 const t = texts.accountImports;
 
@@ -24,7 +25,11 @@ function Progress({ present }: { present: AccountImport }): ReactElement {
   return (
     <>
       {failure !== null && (
-        <Remarks variant="danger" title={t.states.failed} lines={[failure.message, failure.hint ?? []].flat()} />
+        <Remarks
+          variant="danger"
+          title={t.states.failed}
+          lines={[failure.message, inPanelWords(failure) || []].flat()}
+        />
       )}
       {tasks.length > 0 && <FinalTasks present={present} />}
       <Remarks variant="info" title={t.notes} lines={[...new Set(notes)].map(t.withoutCommand)} />

@@ -21,7 +21,7 @@ export function ActivityResult({ activity: { notes, error } }: { activity: Activ
           {note}
         </p>
       ))}
-      {error !== null && <p className="wrap">{withHint(error.message, error.hint)}</p>}
+      {error !== null && <p className="wrap">{withHint(error.message, error)}</p>}
     </>
   );
 }
