@@ -118,6 +118,7 @@ import { BackupCredentials1800090000000 } from './1800090000000-backup-credentia
 import { WebmailErasures1800090001000 } from './1800090001000-webmail-erasures.js';
 import { AbandonedDestination1800090002000 } from './1800090002000-abandoned-destination.js';
 import { MovedMailDomains1800090003000 } from './1800090003000-moved-mail-domains.js';
+import { OperationNotes1800095000000 } from './1800095000000-operation-notes.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -241,4 +242,5 @@ export const MIGRATIONS = [
   WebmailErasures1800090001000,
   AbandonedDestination1800090002000,
   MovedMailDomains1800090003000,
+  OperationNotes1800095000000,
 ];

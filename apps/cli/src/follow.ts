@@ -7,10 +7,6 @@ type Operation = Schemas['OperationView'];
 
 const POLL_MS = 300;
 const ENDED = new Set(['succeeded', 'failed', 'cancelled']);
-/** What the manager logs about every command to a node. Other lines may hold a result, such as the name of a copy. */
-const ROUTINE_LINE =
-  /^Sending the change to \d+ nodes?\.$|^\S+: (?:30 % the document is stored$|\S+ succeeded\. Done in )/;
-const ROUTINE_DETAIL = /^Done in [\d.]+ s/;
 
 export interface Follower {
   /** Leaves out the progress that every change has. */
@@ -83,12 +79,12 @@ export async function followOperation(first: Operation, seconds: number, followe
 /** A change of the configuration shows only the steps that are held up or unusual. A longer job also shows what it does. */
 function omitRoutine(operation: Operation): Operation {
   const isConfigurationChange = operation.steps[0]?.name === 'store';
-  const steps = operation.steps.filter(({ name, state, detail }) =>
+  const steps = operation.steps.filter(({ name, state, detail, isRoutine }) =>
     isConfigurationChange
       ? state === 'pending' || state === 'failed' || (state !== 'succeeded' && name !== 'apply')
-      : state !== 'succeeded' || (detail !== null && !ROUTINE_DETAIL.test(detail)),
+      : state !== 'succeeded' || (detail !== null && isRoutine !== true),
   );
-  return { ...operation, steps, log: operation.log.filter(({ line }) => !ROUTINE_LINE.test(line)) };
+  return { ...operation, steps, log: operation.log.filter(({ isRoutine }) => isRoutine !== true) };
 }
 
 /**

@@ -22,11 +22,10 @@ import { StrictValidationPipe } from './platform/http/problems/validation.pipe.j
 import { acceptWholeObjects } from './platform/http/bodies/whole-objects.js';
 import { openApiDocument } from './platform/documentation/openapi-document.js';
 import { measureRequests, ProcessMetrics } from './monitoring/metrics/process-metrics.js';
-import { Transactor } from './platform/database/transactor.js';
-import { offerOwnerWording } from './sites/owner-wording/owner-wording.js';
 import { findBuiltManual, serveManual } from './platform/pages/serve-manual.js';
 import { servePages } from './platform/pages/serve-pages.js';
 import { builtPanel, servePanel } from './platform/pages/serve-panel.js';
+import { AudienceInterceptor } from './platform/actor/audience.js';
 
 /** Builds the complete manager application without opening any listener. */
 export async function createApp(config: ManagerConfig, logger?: LoggerService): Promise<NestFastifyApplication> {
@@ -54,14 +53,13 @@ export async function createApp(config: ManagerConfig, logger?: LoggerService): 
   protect(fastify, app.get(Authenticator), new FailedAuthentications(config.requestsPerMinute, now));
   limitRate(fastify, config.requestsPerMinute, now);
   negotiateMediaTypes(fastify);
-  offerOwnerWording(fastify, app.get(Transactor));
   answerOptions(fastify);
   acceptWholeObjects(fastify);
   servePanel(fastify, config.panelDir ?? builtPanel());
   serveManual(fastify, findBuiltManual());
   servePages(fastify, () => JSON.stringify(openApiDocument(app)));
   app.useGlobalPipes(new StrictValidationPipe());
-  app.useGlobalInterceptors(new FieldsInterceptor(), new LinkHeaderInterceptor());
+  app.useGlobalInterceptors(new AudienceInterceptor(), new FieldsInterceptor(), new LinkHeaderInterceptor());
   app.useGlobalFilters(new ProblemFilter());
   return app;
 }

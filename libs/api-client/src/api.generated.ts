@@ -7004,6 +7004,8 @@ export interface components {
             title: string;
             state: components["schemas"]["StepState"];
             detail: string | null;
+            /** @description True if the detail says only that the step went well. */
+            isRoutine?: boolean;
             /** Format: date-time */
             startedAt: string | null;
             /** Format: date-time */
@@ -7013,6 +7015,8 @@ export interface components {
             /** Format: date-time */
             at: string;
             line: string;
+            /** @description True for the progress that every change has. */
+            isRoutine?: boolean;
         };
         FailureView: {
             /** @example command-failed */

@@ -269,6 +269,9 @@ export const commandOutcome = z.strictObject({
 });
 export type CommandOutcome = z.infer<typeof commandOutcome>;
 
+/** The result of a failed command that the owner of a site can start. It is not in `error`, which accepts no new field. */
+export const ownerFailure = z.object({ forOwner: line(2000) });
+
 /** Result of `ipvs.connections`. */
 export const connectionsResult = z.strictObject({
   connections: z

@@ -23,6 +23,8 @@ export interface DomainErrorOptions {
   /** Seconds after which the request may be retried. */
   readonly retryAfterSeconds?: number;
   readonly item?: RefusedItem;
+  /** What the owner of a site reads instead of the message, the hint and the faults, if these are for operators. */
+  readonly forOwner?: string | undefined;
   readonly cause?: unknown;
 }
 
@@ -33,6 +35,7 @@ export class DomainError extends Error {
   readonly faults: readonly FieldFault[];
   readonly retryAfterSeconds: number | undefined;
   readonly item: RefusedItem | undefined;
+  readonly forOwner: string | undefined;
 
   constructor(
     readonly code: ErrorCode,
@@ -46,6 +49,7 @@ export class DomainError extends Error {
     this.faults = options.faults ?? [];
     this.retryAfterSeconds = options.retryAfterSeconds;
     this.item = options.item;
+    this.forOwner = options.forOwner;
   }
 }
 

@@ -17,3 +17,10 @@ export {
   wordAdvice,
   wordRemedy,
 } from './remedy.js';
+export {
+  ASK_PROVIDER,
+  describeCodeToOwner,
+  ownerMessageOf,
+  SERVER_UNAVAILABLE,
+  toOwnerError,
+} from './owner-messages.js';

@@ -117,7 +117,12 @@ it('shows a running restore after a reload, and keeps its failure', async () => 
   await page.getByRole('heading', { name: title }).waitFor();
   await page.getByText('You can leave this page.').waitFor();
   await takePicture(page, 'owner-banner');
-  const failure = { code: 'conflict', message: 'node-1: The store main has no space for <b>.', hint: null } as const;
+  const failure = {
+    code: 'conflict',
+    message: 'node-1: The store main has no space for <b>.',
+    hint: null,
+    forOwner: 'The storage has no space for <b>.',
+  } as const;
   await cluster.manager.app.get(OperationsService).fail(id, failure);
   const shown = page.getByText('The storage has no space for <b>.', { exact: true });
   await shown.waitFor();

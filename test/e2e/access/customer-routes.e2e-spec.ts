@@ -69,7 +69,7 @@ async function addCustomer(name: string): Promise<Customer> {
 }
 
 /** Sends the route's example request, aimed at the objects of `target` wherever the route can name an object. */
-function send(client: ApiClient, route: ApiRoute, target: string, query = '') {
+function send(client: ApiClient, route: ApiRoute, target: string, query = '', prefer?: string) {
   const ids = customers.get(target)?.ids ?? {};
   const site = ids['sites'] ?? '';
   const path = tailOf(route)
@@ -79,6 +79,7 @@ function send(client: ApiClient, route: ApiRoute, target: string, query = '') {
     .replaceAll(/\{\w+\}/g, site);
   const request = client.call(route.method.toLowerCase() as Lowercase<ApiRoute['method']>, path + query, {
     'if-match': '*',
+    ...(prefer !== undefined && { prefer }),
   });
   const example = route.example as object | undefined;
   if (example === undefined) return request;
@@ -160,4 +161,35 @@ describe.each([
     expect(refusals).toBeGreaterThan(routes.length);
     expect(await readConfiguration()).toEqual(before);
   });
+});
+
+const MESSAGE_FIELDS = /^(reason|messages?|detail|hint|warnings?|notes|blockedBy|obstacle|addressFault)$/;
+const OF_THE_CLUSTER = /node-1|\b(nodes?|stores?|agents?|cgroups?|app[ -]servers?)\b|"directorate/i;
+
+function listMessages(value: unknown, field = ''): string[] {
+  if (typeof value === 'string') return MESSAGE_FIELDS.test(field) ? [value] : [];
+  if (Array.isArray(value)) return value.flatMap((item) => listMessages(item, field));
+  return Object.entries(value ?? {}).flatMap(([key, item]) => listMessages(item, key));
+}
+
+// The node has no agent, so most states and many refusals have a reason that concerns the cluster.
+it('tells a customer who asks for that nothing about the cluster, on any route', async () => {
+  const { client } = customers.get('anna') as Customer;
+  const open = routes.filter(
+    (route) => OPEN.test(`${route.method} ${tailOf(route)}`) && !/^\/(sessions|users|tokens)/.test(tailOf(route)),
+  );
+  const findLeaks = async (chosen: readonly ApiRoute[], prefer?: string): Promise<string[]> => {
+    const leaks: string[] = [];
+    for (const route of chosen) {
+      const query = OWNED.includes(tailOf(route).slice(1)) && route.method === 'GET' ? '?site=anna' : '';
+      const messages = listMessages((await send(client, route, 'anna', query, prefer)).body);
+      leaks.push(...messages.filter((text) => OF_THE_CLUSTER.test(text)).map((text) => `${route.path}: ${text}`));
+    }
+    return leaks;
+  };
+  const reads = open.filter(({ method }) => method === 'GET');
+  const deletions = open.filter(({ method }) => method === 'DELETE').toReversed();
+  const changes = open.filter(({ method }) => method !== 'GET' && method !== 'DELETE');
+  expect((await findLeaks(reads)).length).toBeGreaterThan(10);
+  expect(await findLeaks([...reads, ...changes, ...reads, ...deletions], 'owner-wording')).toEqual([]);
 });

@@ -22,7 +22,10 @@ export async function fitToBackup(
   const found = backups[index];
   const hint = `"directorate backups list ${site.name}" shows the backups and their contents.`;
   if (found === undefined)
-    throw new DomainError('not-found', `There is no backup ${backup} of ${site.name}.`, { hint });
+    throw new DomainError('not-found', `There is no backup ${backup} of ${site.name}.`, {
+      hint,
+      forOwner: `There is no backup ${backup} of ${site.name}.`,
+    });
   const isAsRequested = await hasSucceededOnRequest(tx, site.name, backup);
   const needsFiles = !isAsRequested || input.files === true || input.mail === true || isPartial(input);
   // A database that no earlier backup has either was added later, or was empty when a release before 0.5 skipped it.

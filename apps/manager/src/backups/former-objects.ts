@@ -72,7 +72,7 @@ export class FormerObjects {
         if (await this.restoreOne(tx, actor, former, present.get(identify(former)))) lines.push(`Restore ${label}`);
       } catch (error) {
         if (!(error instanceof DomainError)) throw error;
-        lines.push(`Skip ${label}: ${error.message}`);
+        lines.push(`Skip ${label}: ${error.forOwner ?? error.message}`);
       }
     }
     return lines;

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { backupDirectory, type BackupList, backupList } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, messageOf, ownerMessageOf } from '#libs/errors';
 import { MachineQuestions, QuestionFailed } from '../fleet/commands/machine-questions.js';
 import type { Actor } from '../platform/actor/actor.js';
 import { SitesService } from '../sites/core/sites.service.js';
@@ -9,6 +9,7 @@ import { isOwner } from './grant-limits.js';
 import type { BackupDirectoryView, BrowseSiteBackup, SiteBackupsView, SiteBackupView } from './site-backup.dto.js';
 import { type Holder, SiteHolders, toSiteParts } from './site-holders.js';
 import { toSitePath } from './site-paths.js';
+import { wordError } from '../platform/actor/audience.js';
 
 const PATIENCE_MS = 55_000;
 
@@ -47,7 +48,10 @@ export class SiteBackupContents {
     });
     const answer = await asking.catch((cause: unknown) => {
       const isMissing = cause instanceof QuestionFailed && cause.failureCode === 'not-found';
-      throw new DomainError(isMissing ? 'not-found' : 'conflict', messageOf(cause), { cause });
+      throw new DomainError(isMissing ? 'not-found' : 'conflict', messageOf(cause), {
+        cause,
+        forOwner: ownerMessageOf(cause),
+      });
     });
     const { entries, total } = backupDirectory.parse(answer);
     const end = offset + entries.length;
@@ -78,7 +82,7 @@ export class SiteBackupContents {
     return {
       times,
       backups: [...byName.values()].sort((one, other) => timeOf(other) - timeOf(one)),
-      warnings: results.flatMap((result) => (result.status === 'rejected' ? messageOf(result.reason) : [])),
+      warnings: results.flatMap((result) => (result.status === 'rejected' ? wordError(result.reason) : [])),
     };
   }
 

@@ -5,11 +5,11 @@ import { rowsOf } from '../platform/database/rows-of.js';
 import { Transactor } from '../platform/database/transactor.js';
 import type { Operation } from '../records/operations/operation.js';
 import { OperationsService } from '../records/operations/operations.service.js';
-import { listLogNotes } from '../sites/activity/operation-notes.js';
 import { SitesService } from '../sites/core/sites.service.js';
 import { isOwner } from './grant-limits.js';
 import { findUndoableRestore } from './restores/site-restore.js';
 import type { BackupRunsView, BackupRunView } from './site-backup.dto.js';
+import { toFailureView } from '../records/operations/operation.dto.js';
 
 const SHOWN_RUNS = 3;
 const SHOWN_MS = 7 * 86_400_000;
@@ -40,6 +40,12 @@ export class SiteBackupRuns {
 }
 
 function toRunView({ id, title, state, createdAt, log, error }: Operation): BackupRunView {
-  const done = listLogNotes(log.map(({ line }) => line));
-  return { operationId: id, title, state, createdAt, messages: error === null ? done : [...done, error.message] };
+  const done = log.flatMap(({ note }) => note ?? []);
+  return {
+    operationId: id,
+    title,
+    state,
+    createdAt,
+    messages: error === null ? done : [...done, toFailureView(error).message],
+  };
 }

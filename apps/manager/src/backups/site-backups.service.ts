@@ -154,7 +154,7 @@ export class SiteBackups {
         return { subject, before: null, after: { backup, parts, objects: prepared.lines }, object: site };
       },
       announce: async (tx, operationId) => {
-        for (const line of prepared?.logged ?? []) await this.operations.log(operationId, line, tx);
+        for (const line of prepared?.logged ?? []) await this.operations.log(operationId, { line, note: line }, tx);
         await prepared?.start(operationId);
         return holders.length;
       },

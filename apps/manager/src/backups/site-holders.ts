@@ -1,5 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { SiteParts } from '#libs/contracts';
+import { ASK_PROVIDER } from '#libs/errors';
 import { type Claim, readClaims } from '../databases/model/claims.js';
 import { ServiceConditions } from '../databases/status/service-conditions.js';
 import { type ReportingNode, Reports } from '../fleet/node-reports/reports.js';
@@ -12,6 +13,7 @@ import { Transactor } from '../platform/database/transactor.js';
 import { invalidInput } from '../platform/http/problems/validation.pipe.js';
 import { isOwner } from './grant-limits.js';
 import type { SitePartsChoice } from './site-backup.dto.js';
+import { wordFor } from '../platform/actor/audience.js';
 
 /** A node that backs up a site's files, its databases, or both. */
 export interface Holder {
@@ -72,7 +74,10 @@ export class SiteHolders {
     const node = (await this.reports.readAll()).find(({ id }) => id === hostNodeIdOf(store));
     const observed = node?.report?.stores?.find(({ id }) => id === storeId);
     if (node === undefined || observed === undefined)
-      return `No node serves the store ${store.name}. ${node?.silence ?? ''}`.trim();
+      return wordFor(
+        `No node serves the store ${store.name}. ${node?.silence ?? ''}`.trim(),
+        describeUnreachable('files'),
+      );
     if (observed.backup === undefined) return describeMissingDestination('files', node);
     return { node, store: store.name, databases: [] };
   }
@@ -80,11 +85,16 @@ export class SiteHolders {
   /** All databases of a site are on one service. */
   private async findForDatabases(databases: readonly Claim[]): Promise<Holder | string> {
     const { writer, reason = '' } = (await this.services.read()).get(databases[0]?.serviceId ?? '') ?? {};
-    if (!writer) return `No node serves the databases. ${reason}`.trim();
+    if (!writer) return wordFor(`No node serves the databases. ${reason}`.trim(), describeUnreachable('databases'));
     if (writer.server.backup === undefined) return describeMissingDestination('databases', writer.node);
     return { node: writer.node, store: null, databases };
   }
 }
 
 const describeMissingDestination = (parts: string, { name }: ReportingNode): string =>
-  `The ${parts} are not backed up, because ${name} has no destination. An admin can set one with "directorate backups enable".`;
+  wordFor(
+    `The ${parts} are not backed up, because ${name} has no destination. An admin can set one with "directorate backups enable".`,
+    `The ${parts} are not backed up. ${ASK_PROVIDER}`,
+  );
+
+const describeUnreachable = (parts: string): string => `The ${parts} cannot be reached at the moment. ${ASK_PROVIDER}`;

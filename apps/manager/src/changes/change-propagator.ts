@@ -88,7 +88,8 @@ export class ChangePropagator {
       await this.operations.succeed(id, null, tx);
     } else {
       await this.operations.begin(id, 'apply', tx);
-      await this.operations.log(id, `Sending the change to ${machines} ${machines === 1 ? 'node' : 'nodes'}.`, tx);
+      const line = `Sending the change to ${machines} ${machines === 1 ? 'node' : 'nodes'}.`;
+      await this.operations.log(id, { line, isRoutine: true }, tx);
     }
   }
 }

@@ -1,6 +1,7 @@
 import { ApiProperty } from '@nestjs/swagger';
 import type { MachinePreview } from '../fleet/machine-documents/machine-state-publisher.js';
 import type { Impact } from './impact.js';
+import { wordFor } from '../platform/actor/audience.js';
 
 export class PlannedStepView {
   @ApiProperty({ example: 'ipvsadm -A -t 192.0.2.10:80 -s wlc' })
@@ -71,7 +72,11 @@ export class ImpactView {
 }
 
 export const toPlanView = (plan: readonly MachinePreview[]): MachinePlanView[] =>
-  plan.map(({ machineId, name, steps }) => ({ machineId, name, steps: steps.map((step) => ({ ...step })) }));
+  plan.map(({ machineId, name, steps }) => ({
+    machineId,
+    name,
+    steps: steps.map((step) => ({ ...step, reason: wordFor(step.reason, '') })),
+  }));
 
 export function toImpactView({ services, servers, ...counts }: Impact): ImpactView {
   return { services: [...services], servers: [...servers], ...counts };

@@ -13,7 +13,7 @@ import {
   type ZoneContext,
   ZoneRecords,
 } from '#libs/dns';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import type { Change, ChangeTerms } from '../changes/change.js';
 import type { NewObject } from '../changes/kinds/kind-bodies.js';
 import { KindServices } from '../changes/kinds/kind-services.js';
@@ -135,6 +135,7 @@ async function requireService(tx: EntityManager): Promise<DnsServiceSpec> {
   if (service !== undefined) return service.spec;
   throw new DomainError('conflict', 'The cluster has no DNS service.', {
     hint: 'An operator can add one under DNS → Name servers, or with "directorate dns services add".',
+    forOwner: `DNS zones are not available yet. ${ASK_PROVIDER}`,
   });
 }
 

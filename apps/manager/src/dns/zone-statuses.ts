@@ -13,6 +13,7 @@ import { describeCopy, isLasting, SecondaryChecks } from './secondary-checks.js'
 import type { ServerCondition } from '../fleet/node-reports/combine-conditions.js';
 import { readDirectAddresses } from '../load-balancing/addresses/read-addresses.js';
 import { balances } from '../fleet/machine-documents/virtual-service-key.js';
+import { wordCondition } from '../platform/actor/audience.js';
 
 /** Reads whether resolvers get answers for a zone, and what its owner must enter at the registrar. */
 @Injectable()
@@ -48,11 +49,13 @@ export class ZoneStatuses {
       const secondaries = obstacle === null ? service.secondaries : [];
       const ofNodes: ServerCondition =
         obstacle === null
-          ? this.addSecondaryFault(judgeZone(servers, zone), id, secondaries)
+          ? this.addSecondaryFault(wordCondition(judgeZone(servers, zone), 'zone'), id, secondaries)
           : { state: 'down', reason: obstacle };
       return {
         ...base,
-        ...(unreachable === null || ofNodes.state === 'down' ? ofNodes : { state: 'down', reason: unreachable }),
+        ...(unreachable === null || ofNodes.state === 'down'
+          ? ofNodes
+          : wordCondition<ServerCondition>({ state: 'down', reason: unreachable }, 'zone')),
         derivedRecords: deriveRecords(toZoneContext(domain, zone, service), records),
         secondaries: secondaries.map((address) => this.showSecondary(address, zone)),
       };

@@ -91,7 +91,7 @@ export class CertificateAttempt {
         else if (outcome !== null) return outcome;
       }
     }
-    return this.noteProblem(refusals.length === 0 ? null : refusals.join(' '));
+    return this.noteProblem(refusals.length === 0 ? null : refusals.join(' '), true);
   }
 
   /** The CA that can issue the most names comes first. Among equals, the priority decides. */
@@ -228,9 +228,9 @@ export class CertificateAttempt {
     );
   }
 
-  private noteProblem(reason: string | null): null {
+  private noteProblem(reason: string | null, isRefusal = false): null {
     const sinceMs = this.progress.problem?.sinceMs ?? this.nowMs();
-    this.update({ problem: reason === null ? null : { reason, sinceMs } });
+    this.update({ problem: reason === null ? null : { reason, sinceMs, isRefusal } });
     return null;
   }
 

@@ -1,5 +1,5 @@
 import { type BackupList, type CommandPayload, type SiteParts } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { ASK_PROVIDER, DomainError, messageOf, ownerMessageOf } from '#libs/errors';
 import type { BackupRetention } from '#libs/storage';
 import { resticFaultOf } from '#libs/host';
 import { type DatabaseBackups, nameDumps, wasEmpty } from './database-backups.js';
@@ -47,7 +47,9 @@ export const explainTo =
     if (hidesDestination !== true || error instanceof RestoreRefused) throw error;
     log.error("a request for a site's backups failed", { site, error: messageOf(error) });
     const what = resticFaultOf(error) === 'damaged' ? 'This backup is damaged.' : 'The backup system has a problem.';
-    throw new DomainError('command-failed', `${what} Ask an operator, who finds the details in the agent's log.`);
+    throw new DomainError('command-failed', `${what} Ask an operator, who finds the details in the agent's log.`, {
+      forOwner: `${what} ${ASK_PROVIDER}`,
+    });
   };
 
 async function createBackup(
@@ -87,7 +89,9 @@ async function restoreBackup(
 ): Promise<{ backup: string }> {
   const { site, store, backup, until, restores = 'pages', paths, mailboxes, isTrial } = asked;
   if (Date.parse(until) < parts.clock.now().getTime())
-    throw new RestoreRefused('conflict', 'The request reached this node too late, so nothing was restored here.');
+    throw new RestoreRefused('conflict', 'The request reached this node too late, so nothing was restored here.', {
+      forOwner: 'The request arrived too late, so nothing was restored. Try again.',
+    });
   await overlap(
     async (beforeReplacing) => {
       if (store === null || isTrial === true) return;
@@ -114,7 +118,9 @@ async function restoreDatabases(
     const results = await databaseTransfers
       .replace(selection.id, paths, { discardsDamaged, isByOwner: hidesDestination })
       .catch((cause: unknown) => {
-        throw cause instanceof DomainError ? new RestoreRefused(cause.code, cause.message, { cause }) : cause;
+        throw cause instanceof DomainError
+          ? new RestoreRefused(cause.code, cause.message, { cause, forOwner: ownerMessageOf(cause) })
+          : cause;
       });
     for (const [name, result] of results) context.progress(50, describeImport(name, 'restored', result));
   });
@@ -122,7 +128,9 @@ async function restoreDatabases(
 
 export function requireBackups<T>(backups: T | null): T {
   if (backups !== null) return backups;
-  throw new DomainError('conflict', 'This node has no backup destination. Set one with "directorate backups enable".');
+  throw new DomainError('conflict', 'This node has no backup destination. Set one with "directorate backups enable".', {
+    forOwner: `Backups are not set up. ${ASK_PROVIDER}`,
+  });
 }
 
 async function listBackups(parts: BackupParts, { site, store, databaseIds }: SiteParts): Promise<BackupList> {

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import type { Readable } from 'node:stream';
 import { z } from 'zod';
 import type { DatabaseServer, HostedDatabase, HostedDatabaseUser } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { DomainError, SERVER_UNAVAILABLE } from '#libs/errors';
 import { resticOutputOf } from '#libs/host';
 import { readOwnedIds } from '../databases/accounts/observe-accounts.js';
 import type { DatabasesPart } from '../databases/databases.part.js';
@@ -77,7 +77,9 @@ export class DatabaseBackups extends NightlyBackups<ServedService> {
       const databases = service.databases.filter(({ id }) => databaseIds.includes(id));
       if (databases.length === databaseIds.length) return { ...service, databases };
     }
-    throw new DomainError('conflict', "This node does not serve the site's databases at the moment.");
+    throw new DomainError('conflict', "This node does not serve the site's databases at the moment.", {
+      forOwner: SERVER_UNAVAILABLE,
+    });
   }
 
   /** Backs up the selected databases now. */

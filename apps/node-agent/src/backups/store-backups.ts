@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { BackupDirectory, CommandPayload, KeptStore, RestoreStep, StoreDirectory } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { DomainError, SERVER_UNAVAILABLE } from '#libs/errors';
 import { Mutex } from '../shared/mutex.js';
 import { lendQuota } from '../storage/quota-loans.js';
 import { nameSnapshots } from './backup-names.js';
@@ -173,7 +173,9 @@ export class StoreBackups extends NightlyBackups<Store> {
     const store = this.options.stores().find(({ name }) => name === storeName);
     const directory = store?.folders.find(({ name, state, isCopy }) => name === site && state === 'present' && !isCopy);
     if (store === undefined || directory === undefined)
-      throw new RestoreRefused('conflict', `This node does not serve the files of ${site} at the moment.`);
+      throw new RestoreRefused('conflict', `This node does not serve the files of ${site} at the moment.`, {
+        forOwner: SERVER_UNAVAILABLE,
+      });
     return { store, root: this.options.rootOf(storeName), directory };
   }
 

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { ulid } from 'ulid';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { CommandOutcome } from '#libs/contracts';
+import { DomainError } from '#libs/errors';
 import { IdentityStore } from '../identity/identity.store.js';
 import { systemClock } from '../shared/clock.js';
 import { Log } from '../shared/log.js';
@@ -49,6 +50,8 @@ describe(CommandExecutor.name, () => {
     effects.length = 0;
     const handlers: Partial<CommandHandlers> = {
       'service.control': ({ service }) => Promise.resolve({ effect: effects.push(service) }),
+      'backup.list': () =>
+        Promise.reject(new DomainError('conflict', 'The store is gone.', { forOwner: 'Try later.' })),
       'diagnosis.collect': (_payload, context) => {
         effects.push('wait');
         context.releaseJob?.();
@@ -79,6 +82,16 @@ describe(CommandExecutor.name, () => {
     endWait();
     await executor.idle(60_000);
     expect(journal.undelivered()).toMatchObject([{ commandId, outcome: 'succeeded' }]);
+  });
+
+  it("sends the owner's text of a failure as its result", async () => {
+    const [commandId, issuedAt] = [ulid(), new Date().toISOString()];
+    const payload = { site: 'shop', store: 'main', databaseIds: [] };
+    const data = { protocol: 1, commandId, machineId, epoch: 1, type: 'backup.list', issuedAt, payload };
+    await executor.execute({ id: commandId, data });
+    expect(journal.undelivered()).toMatchObject([
+      { error: { message: 'The store is gone.' }, result: { forOwner: 'Try later.' } },
+    ]);
   });
 
   it('does not rerun a command whose outcome could not be saved, and reports it later', async () => {

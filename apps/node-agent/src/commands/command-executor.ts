@@ -6,7 +6,7 @@ import {
   type CommandOutcome,
   type CommandType,
 } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, messageOf, ownerMessageOf } from '#libs/errors';
 import type { IdentityStore } from '../identity/identity.store.js';
 import type { Clock } from '../shared/clock.js';
 import type { Job } from '../queue/redis-session.js';
@@ -165,7 +165,7 @@ export class CommandExecutor {
     } catch (error) {
       if (error instanceof CommandRefused) return refused(error.code, error.message);
       if (error instanceof CommandFailed) return failed(error.code, error.message, error.result);
-      if (error instanceof DomainError) return failed(error.code, error.message, null);
+      if (error instanceof DomainError) return failed(error.code, error.message, describeToOwner(type, error));
       return failed('internal', messageOf(error), null);
     }
   }
@@ -173,6 +173,22 @@ export class CommandExecutor {
 
 const originOf = (commandId: string, operationId: string | undefined): LogFields =>
   id.safeParse(operationId).success ? { operationId, commandId } : { commandId };
+
+/** The commands that the owner of a site can start, and whose errors have been written with that in mind. */
+const OWNER_COMMANDS: readonly CommandType[] = [
+  'backup.browse',
+  'backup.create',
+  'backup.list',
+  'backup.restore',
+  'backup.restore-step',
+  'database.guard-import',
+  'database.site-dump',
+  'mail.erase-mailbox',
+  'mail.measure-mailboxes',
+];
+
+const describeToOwner = (type: CommandType, error: DomainError): { forOwner: string } | null =>
+  OWNER_COMMANDS.includes(type) ? { forOwner: oneLine(ownerMessageOf(error), 2000) } : null;
 
 function refused(code: string, message: string): Ending {
   return { outcome: 'refused', error: { code, message: oneLine(message, 2000) }, result: null };

@@ -1,5 +1,5 @@
 import { MAIL_ANSWER_MAX } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { DomainError, SERVER_UNAVAILABLE } from '#libs/errors';
 import { mailboxHomeOf, type MailSite } from '#libs/mail';
 import type { CommandHandlers } from '../commands/command-handlers.js';
 import type { Clock } from '../shared/clock.js';
@@ -17,7 +17,9 @@ export function mailboxCommands(part: MailPart, clock: Clock) {
   const requireSite = (siteId: string): MailSite => {
     const site = part.findSite(siteId);
     if (site?.isOnHold === false) return site;
-    throw new DomainError('conflict', 'The site is being moved, or this node cannot use its store. Try again later.');
+    throw new DomainError('conflict', 'The site is being moved, or this node cannot use its store. Try again later.', {
+      forOwner: SERVER_UNAVAILABLE,
+    });
   };
   return {
     'mail.list-blocks': async (_payload) => {

@@ -1,5 +1,5 @@
 import { statfs } from 'node:fs/promises';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 
 const CHECK_MS = 100;
 
@@ -21,7 +21,9 @@ export async function withHalfOfFreeSpace<T>(
   work: (signal: AbortSignal) => Promise<T>,
 ): Promise<T> {
   const halfBytes = (await readFreeBytes(directory)) / 2;
-  const shortage = new DomainError('capacity', `${what} needs more than half of the free space in ${directory}.`);
+  const shortage = new DomainError('capacity', `${what} needs more than half of the free space in ${directory}.`, {
+    forOwner: `The server has too little free space. ${ASK_PROVIDER}`,
+  });
   if (neededBytes > halfBytes) throw shortage;
   const watch = new AbortController();
   const check = async (): Promise<void> => {

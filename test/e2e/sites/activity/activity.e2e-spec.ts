@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { OperationsService } from '../../../../apps/manager/src/records/operations/operations.service.js';
+import { FIND_NOTES } from '../../../../migrations/1800095000000-operation-notes.js';
 import { type ApiClient, problemOf } from '../../harness/api-client.js';
 import type { TestCluster } from '../../harness/cluster.js';
 import { addOwnedSite, type OwnedSite, requireAccepted, startProvider } from '../../harness/hosting-provider.js';
@@ -54,7 +55,7 @@ it('refuses the cursor of another list, and that of another site', async () => {
 it('names the file of a dump, and what it lacks', async () => {
   const subject = { type: 'database', id: 'orders', name: 'shop/orders' };
   const id = await startOperation(cluster, shop.owner, { kind: 'database.dump', title: 'Dump', subject });
-  await operations.log(id, 'node-1: 30 % the document is stored');
+  await operations.log(id, { line: 'node-1: 30 % the document is stored', isRoutine: true });
   await operations.succeed(id, { file: 'dumps/orders.sql.gz', notes: ['The dump has no routines.'] });
   const [newest] = (await readPage(shop.owner, shop.path)).items;
   expect(newest?.notes).toEqual(['The dump is in dumps/orders.sql.gz.', 'The dump has no routines.']);
@@ -63,7 +64,7 @@ it('names the file of a dump, and what it lacks', async () => {
 it("hides moves and the details of an operator's work from the customer", async () => {
   const subject = { type: 'site', id: shop.id, name: 'shop' };
   const id = await startOperation(cluster, cluster.admin, { kind: 'backup.create', title: 'Back up', subject });
-  await operations.log(id, 'node-1: 50 % Writing to the vault');
+  await operations.log(id, { line: 'node-1: 50 % Writing to the vault', note: 'Writing to the vault' });
   await operations.fail(id, { code: 'conflict', message: 'The vault is full.', hint: null });
   await startOperation(cluster, cluster.admin, { kind: 'site.move', title: 'Move', subject });
   expect((await readPage(shop.owner, shop.path)).items[0]).toMatchObject({
@@ -85,4 +86,43 @@ it('rewords messages only for a customer who asks for that', async () => {
   expect(await readReason(shop.owner, 'owner-wording')).not.toContain('node-1');
   expect(await readReason(shop.owner, 'wait=1')).toContain('node-1');
   expect(await readReason(cluster.admin, 'owner-wording')).toContain('node-1');
+});
+
+it('shows the owner nothing of the cluster in the operations of an earlier release', async () => {
+  const restore = { kind: 'backup.restore', title: 'Restore', subject: { type: 'site', id: blog.id, name: 'blog' } };
+  const warning = 'The replaced files still take space. gone-7: It failed.';
+  const lines = [
+    'node-1: 30 % the document is stored',
+    'Skip the files: not in the backup, and left as it is',
+    'node-1: 99 % Restored html as of noon.',
+    'node-1: 99 % The store main is slow.',
+    'manager: 100 % It stays on node-1.',
+    `manager: 100 % ${warning}`,
+  ];
+  const succeeded = await startOperation(cluster, blog.owner, restore);
+  for (const line of lines) await operations.log(succeeded, line);
+  await operations.succeed(succeeded, null, undefined, warning);
+  const failed = await startOperation(cluster, blog.owner, restore);
+  const hint = 'Enlarge it with "directorate stores update".';
+  await operations.fail(failed, { code: 'conflict', message: 'node-1: The store main is full.', hint });
+  await cluster.manager.query(FIND_NOTES);
+
+  const read = async (path: string): Promise<unknown> =>
+    (await blog.owner.call('get', path, { prefer: 'owner-wording' })).body;
+  const error = {
+    code: 'conflict',
+    message: 'The server could not do this. Ask your provider for the details.',
+    hint: null,
+  };
+  const pending = 'Some of the work is not finished. If that lasts, ask your provider.';
+  const notes = ['Skip the files: not in the backup, and left as it is', 'Restored html as of noon.'];
+  expect(await read(`${blog.path}/activity?limit=2`)).toMatchObject({
+    items: [{ error }, { notes: [...notes, pending] }],
+  });
+  expect(await read(`${blog.path}/backups/runs`)).toMatchObject({
+    runs: [{ messages: [error.message] }, { messages: notes }],
+  });
+  expect(await read(`/operations/${failed}`)).toMatchObject({ error });
+  expect(await read(`/operations/${succeeded}`)).toMatchObject({ warning: pending });
+  expect((await cluster.admin.get(`/operations/${failed}`)).body).toMatchObject({ error: { hint } });
 });

@@ -56,7 +56,7 @@ export class FormerDatabases {
         lines.push(`Restore ${label}`);
       } catch (error) {
         if (!(error instanceof DomainError)) throw error;
-        lines.push(`Skip ${label}: ${error.message}`);
+        lines.push(`Skip ${label}: ${error.forOwner ?? error.message}`);
       }
     };
     const databases = await readFormerObjects<FormerObject & { id: string }>(tx, siteId, revision, ['database']);
@@ -92,6 +92,7 @@ export class FormerDatabases {
       throw new DomainError(
         'conflict',
         'No node with release 0.5 and a backup destination serves its database service.',
+        { forOwner: 'Its database service cannot restore it at the moment.' },
       );
     if (((await findClaim(tx, former))?.objectId ?? null) === null) {
       const spec = { service, ...(!isOwner(actor) && { quotaMegabytes }) };

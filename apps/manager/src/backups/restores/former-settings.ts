@@ -120,7 +120,7 @@ async function compareColumns(
         lines.push(`Restore the ${noun} ${key}: ${show(former[key])} instead of ${show(present[key])}`);
       } catch (error) {
         if (!(error instanceof DomainError)) throw error;
-        lines.push(`Skip the ${noun} ${key}: ${error.message}`);
+        lines.push(`Skip the ${noun} ${key}: ${error.forOwner ?? error.message}`);
       }
     }
   };

@@ -3,9 +3,12 @@ import type { RestoreStepResult } from '#libs/contracts';
 import type { RestoreHold } from '../../sites/model/restore-holds.js';
 import type { RestoreProgress, RestoreTerms, Step } from './site-restore.js';
 
-export type StepOutcome = { readonly result: RestoreStepResult } | { readonly error: string };
+export type StepOutcome =
+  | { readonly result: RestoreStepResult }
+  | { readonly error: string; readonly forOwner?: string | undefined };
 
 const ATTEMPTS = 3;
+const OVER_QUOTA = 'The present files could not be backed up, and the site is over its quota. Ask an operator.';
 const describeUnsaved = (part: string): string =>
   `The restored ${part} could not be backed up, so a recovery would bring back the replaced ones. Make an extra backup.`;
 /** The warnings for the steps that a restore gives up after its last attempt. */
@@ -77,42 +80,46 @@ export function advance(
     isCommitted: true,
     error: undefined,
   });
-  const abort = (error: string | undefined): RestoreProgress => ({
+  const abort = (error: string | undefined, errorForOwner: string | undefined): RestoreProgress => ({
     ...ended,
     steps: [...when(terms.files, 'undo'), ...when(isHeld || terms.revival, 'release')],
     error,
+    errorForOwner,
     notes: [],
   });
   const goOn = (changes: Partial<RestoreProgress>): RestoreProgress => {
     const next = { ...ended, steps: rest, ...changes };
     if (step === 'save-files' && next.saveProblem !== undefined && !terms.mayKeepCopies)
-      return abort('The present files could not be backed up, and the site is over its quota. Ask an operator.');
+      return abort(OVER_QUOTA, OVER_QUOTA);
     return next;
   };
-  const warn = (warning: string): Partial<RestoreProgress> => ({ warnings: [...progress.warnings, warning] });
+  const warn = (warning: string, cause: string): Partial<RestoreProgress> => ({
+    warnings: [...progress.warnings, `${warning} ${cause}`],
+    warningsForOwner: [...(progress.warningsForOwner ?? []), warning],
+  });
 
   if ('result' in outcome) {
     const { notes = [], isComplete, wasLoaded } = outcome.result;
-    if (step === 'settle' && wasLoaded !== true) return abort(progress.error);
+    if (step === 'settle' && wasLoaded !== true) return abort(progress.error, progress.errorForOwner);
     const saveProblem = progress.saveProblem ?? (isComplete === false ? 'incomplete' : undefined);
     const next = goOn({ notes: [...progress.notes, ...notes], saveProblem });
     const isDecisive = step === 'load' || step === 'settle' || (step === 'switch' && terms.databases === null);
     return isDecisive ? commit(next) : next;
   }
-  const { error } = outcome;
+  const { error, forOwner: errorForOwner } = outcome;
   if (step === 'save-files' || step === 'save-databases')
     return goOn({
       saveProblem: 'failed',
-      ...warn(`The replaced data could not be backed up, so it stays on the nodes. ${error}`),
+      ...warn('The replaced data could not be backed up, so it stays on the servers.', error),
     });
   // The database server may have accepted the dumps just before the error, so `settle` asks it whether it did.
-  if (step === 'load') return { ...ended, steps: ['settle'], error };
-  if (step === 'mail') return goOn({ error });
+  if (step === 'load') return { ...ended, steps: ['settle'], error, errorForOwner };
+  if (step === 'mail') return goOn({ error, errorForOwner });
   const warning = step && GIVEN_UP[step];
-  if (warning !== undefined && failures + 1 >= ATTEMPTS) return goOn(warn(`${warning} ${error}`));
+  if (warning !== undefined && failures + 1 >= ATTEMPTS) return goOn(warn(warning, error));
   if (warning !== undefined || step === 'undo' || step === 'settle')
     return { ...ended, begunAt, failures: failures + 1 };
-  return abort(error);
+  return abort(error, errorForOwner);
 }
 
 /** Returns the summary for the user: what was restored, or that nothing was. */

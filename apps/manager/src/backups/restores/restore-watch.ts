@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { messageOf } from '#libs/errors';
+import { ASK_PROVIDER, messageOf } from '#libs/errors';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Clock } from '../../platform/config/clock.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
@@ -163,15 +163,22 @@ export class RestoreWatch extends BackgroundLoop {
     const summary = reason ?? describeEnd(terms, progress);
     await this.explain(tx, restore, summary);
     if (error === undefined && reason === undefined) {
-      for (const note of [summary, ...notes, ...warnings])
-        await this.operations.log(operationId, `manager: 100 % ${note}`, tx);
+      for (const note of [summary, ...notes])
+        await this.operations.log(operationId, { line: `manager: 100 % ${note}`, note }, tx);
+      for (const [index, warning] of warnings.entries())
+        await this.operations.log(
+          operationId,
+          { line: `manager: 100 % ${warning}`, note: progress.warningsForOwner?.at(index - warnings.length) },
+          tx,
+        );
       return this.operations.succeed(operationId, null, tx, warnings.length === 0 ? null : warnings.join(' '));
     }
-    const cause = isCommitted === true ? `The mail was not restored. ${error ?? ''}` : (error ?? '');
+    const outcome = isCommitted === true ? `${summary} The mail was not restored.` : summary;
+    const forOwner = `${outcome} ${progress.errorForOwner ?? ASK_PROVIDER}`;
     const hint = 'This is not retried automatically. Fix the cause, and start it again.';
     return this.operations.fail(
       operationId,
-      { code: 'command-failed', message: `${summary} ${cause}`.trim(), hint },
+      { code: 'command-failed', message: `${outcome} ${error ?? ''}`.trim(), hint, forOwner },
       tx,
     );
   }

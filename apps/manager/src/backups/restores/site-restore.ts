@@ -67,6 +67,9 @@ export interface RestoreProgress {
   readonly error?: string | undefined;
   readonly notes: readonly string[];
   readonly warnings: readonly string[];
+  /** `error` and `warnings` without the names of nodes and the causes that only operators understand. */
+  readonly errorForOwner?: string | undefined;
+  readonly warningsForOwner?: readonly string[];
 }
 
 export interface SiteRestore {

@@ -38,6 +38,7 @@ export function canRestoreInSteps({ holders, terms }: Order): boolean {
   const message = `The agent on ${namesIn(outdated)} is older than release 0.5, and cannot restore a whole site, or files together with databases. Nothing was restored.`;
   throw new DomainError('conflict', message, {
     hint: 'Update the agent, or restore single paths and the databases one after the other.',
+    forOwner: 'The server can restore only single paths, or the databases, one after the other. Nothing was restored.',
   });
 }
 

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { messagesVersionOf, RESTORE_STEPS_SINCE, restoreStepResult } from '#libs/contracts';
+import { messagesVersionOf, ownerFailure, RESTORE_STEPS_SINCE, restoreStepResult } from '#libs/contracts';
 import { ServiceConditions } from '../../databases/status/service-conditions.js';
 import { CommandAnswers } from '../../fleet/commands/command-answers.js';
 import { isResent } from '../../fleet/commands/command-ending.js';
@@ -141,6 +141,6 @@ export class StepCommands {
     const lacksMail = command.type === 'backup.restore' && outcome.error?.code === 'not-found';
     return lacksMail && terms.mail?.mailboxes === undefined
       ? { result: { notes: [message] } }
-      : { error: `${machineName}: ${message}` };
+      : { error: `${machineName}: ${message}`, ...ownerFailure.safeParse(outcome.result).data };
   }
 }

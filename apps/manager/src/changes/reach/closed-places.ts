@@ -42,7 +42,7 @@ export function assertOpen(wanted: readonly Endpoint[], present: readonly Endpoi
     throw new DomainError(
       'forbidden',
       `Only an admin may use ${describeEndpoint(local)}, which leads to the node itself or to its provider's metadata.`,
-      { hint: ADMIN_HINT },
+      { hint: ADMIN_HINT, forOwner: `Only an admin may use ${describeEndpoint(local)}.` },
     );
   const isInternal = (one: Endpoint): boolean => places.internalPorts.has(one.port) && isInside(one, places);
   const openedPorts = new Set(present.filter(isInternal).map(({ port }) => port));

@@ -73,7 +73,10 @@ export async function assertNoTransfer(tx: EntityManager, { id, name }: Reportin
   );
   if (open.length === 0) return;
   const hint = 'Wait until it has finished. A node runs one at a time.';
-  throw new DomainError('node-busy', `${name} is already running a dump, an import, a backup or a restore.`, { hint });
+  throw new DomainError('node-busy', `${name} is already running a dump, an import, a backup or a restore.`, {
+    hint,
+    forOwner: 'The server is already running a dump, an import, a backup or a restore. Try again when it has finished.',
+  });
 }
 
 /** A customer's dump runs on an app server, and the other transfers on the database's node, so they could overlap. */

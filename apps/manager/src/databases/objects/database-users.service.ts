@@ -15,7 +15,8 @@ import type { Precondition } from '../../platform/http/headers/etag.js';
 import { claimName, type DatabaseUserSpec, readClaims } from '../model/claims.js';
 import { ServiceConditions } from '../status/service-conditions.js';
 import { databaseUserApi, type DatabaseUserStatusView } from './database.dto.js';
-import { assertMayClaimName } from './owner-rules.js';
+import { assertMayClaimName, SERVICE_DOWN, SETUP_FAILED } from './owner-rules.js';
+import { wordFor } from '../../platform/actor/audience.js';
 
 interface DatabaseUser extends SiteObjectEntity {
   spec: DatabaseUserSpec;
@@ -97,10 +98,16 @@ export class DatabaseUsers extends SiteObjects<DatabaseUser> {
     return (user, site) => {
       if (site.state !== 'active') return { state: 'locked', reason: `The site ${site.name} is ${site.state}.` };
       const condition = services.get(databases.find(({ siteId }) => siteId === site.id)?.serviceId ?? '');
-      if (!condition?.writer) return { state: 'unavailable', reason: condition?.reason ?? 'The site has no database.' };
+      if (!condition?.writer)
+        return {
+          state: 'unavailable',
+          reason: condition ? wordFor(condition.reason, SERVICE_DOWN) : 'The site has no database.',
+        };
       const claim = claims.find(({ objectId }) => objectId === user.id);
       const trouble = condition.writer.server.troubles.find(({ id }) => id === claim?.id);
-      return trouble === undefined ? { state: 'ready', reason: '' } : { state: 'failed', reason: trouble.message };
+      return trouble === undefined
+        ? { state: 'ready', reason: '' }
+        : { state: 'failed', reason: wordFor(trouble.message, SETUP_FAILED) };
     };
   }
 }

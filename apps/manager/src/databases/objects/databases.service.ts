@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import { kindOf } from '#libs/kinds';
 import { readAccountOfSite } from '../../accounts/model/account.js';
 import { mayDivideDisk } from '../../accounts/model/account-sites.js';
@@ -19,7 +19,8 @@ import { readDatabaseServices } from '../model/database-service.entity.js';
 import { type ServiceCondition, ServiceConditions } from '../status/service-conditions.js';
 import { assertHoldsData, chooseQuotaInAccount } from './account-quotas.js';
 import { databaseApi, type DatabaseStatusView } from './database.dto.js';
-import { assertMayClaimName, chooseOwnersQuota, refuseQuotaChange } from './owner-rules.js';
+import { assertMayClaimName, chooseOwnersQuota, refuseQuotaChange, SERVICE_DOWN, SETUP_FAILED } from './owner-rules.js';
+import { wordFor } from '../../platform/actor/audience.js';
 
 export interface Database extends SiteObjectEntity {
   spec: DatabaseSpec;
@@ -146,6 +147,7 @@ export async function findOnlyService(tx: EntityManager, pointer = '/spec/servic
 export const noDatabaseService = (): DomainError =>
   new DomainError('conflict', 'The cluster has no database service yet.', {
     hint: 'Add one with "directorate databases services add main --node NODE".',
+    forOwner: `Databases are not available yet. ${ASK_PROVIDER}`,
   });
 
 function judgeDatabase(
@@ -156,12 +158,21 @@ function judgeDatabase(
   if (claim === undefined)
     return { state: 'failed', reason: 'Its data was purged. Delete the database and add it again.', sizeBytes: null };
   if (!condition?.writer)
-    return { state: 'unavailable', reason: condition?.reason ?? 'Its database service was removed.', sizeBytes: null };
+    return {
+      state: 'unavailable',
+      reason: wordFor(condition?.reason ?? 'Its database service was removed.', SERVICE_DOWN),
+      sizeBytes: null,
+    };
   const trouble = condition.writer.server.troubles.find(({ id }) => id === claim.id);
-  if (trouble !== undefined) return { state: 'failed', reason: trouble.message, sizeBytes: null };
+  if (trouble !== undefined)
+    return { state: 'failed', reason: wordFor(trouble.message, SETUP_FAILED), sizeBytes: null };
   const sizeBytes = condition.sizes.get(claim.name);
   if (sizeBytes === undefined && condition.writer.server.isUsageOmitted === true)
-    return { state: 'pending', reason: 'Its node has not reported on it yet.', sizeBytes: null };
+    return {
+      state: 'pending',
+      reason: wordFor('Its node has not reported on it yet.', 'It is being set up.'),
+      sizeBytes: null,
+    };
   if (sizeBytes === undefined) return { state: 'pending', reason: 'It has not been created yet.', sizeBytes: null };
   return spec.quotaMegabytes > 0 && sizeBytes > quotaBytesOf(spec)
     ? { state: 'over-quota', reason: 'It accepts no new data until it is smaller than its quota.', sizeBytes }

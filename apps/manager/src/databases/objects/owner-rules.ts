@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { directoryName } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import { kindOf, nameDatabase, nounOf } from '#libs/kinds';
 import type { Actor } from '../../platform/actor/actor.js';
 import { ASK_AN_OPERATOR } from '../../sites/core/granted-change.js';
@@ -68,3 +68,7 @@ export async function assertMayClaimName(
     hint: `Choose another name, such as ${site.name}_${siteName}.`,
   });
 }
+
+/** What an owner reads instead of the reasons that the nodes report. */
+export const SERVICE_DOWN = `The database server is not available. ${ASK_PROVIDER}`;
+export const SETUP_FAILED = `It could not be set up. ${ASK_PROVIDER}`;

@@ -49,7 +49,7 @@ class Record {
     };
     const nothing = (): Promise<void> => Promise.resolve();
     const operations = {
-      complete: nothing,
+      completeRoutine: nothing,
       failStep: nothing,
       log: nothing,
       fail: nothing,

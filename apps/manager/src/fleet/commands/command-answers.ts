@@ -136,7 +136,9 @@ export class CommandAnswers {
     const command = await this.commands.find(commandId, tx);
     if (command?.machineId !== machineId) return false;
     const { operationId, machineName, type } = command;
-    await this.operations.log(operationId, `${machineName}: ${Math.round(percent)} % ${message}`, tx);
+    const line = `${machineName}: ${Math.round(percent)} % ${message}`;
+    const isRoutine = type === 'machine-state.apply';
+    await this.operations.log(operationId, { line, isRoutine, note: isRoutine ? null : message }, tx);
     // An operation of this type consists of a single command, so the command's progress is also the operation's
     // progress.
     if (ASKED.includes(type)) await this.operations.measure(operationId, percent, tx);
@@ -162,9 +164,10 @@ export class CommandAnswers {
     const { isGood, detail } = endingOf(outcome);
     const { operationId, step } = command;
     this.logger.log(`${lineOf(command)}: ${outcome.outcome}`);
-    if (isGood) await this.operations.complete(operationId, step, detail, tx);
+    if (isGood) await this.operations.completeRoutine(operationId, step, detail, tx);
     else await this.operations.failStep(operationId, step, detail, tx);
-    await this.operations.log(operationId, `${command.machineName}: ${command.type} ${outcome.outcome}. ${detail}`, tx);
+    const line = `${command.machineName}: ${command.type} ${outcome.outcome}. ${detail}`;
+    await this.operations.log(operationId, { line, isRoutine: isGood }, tx);
     for (const follower of await this.commands.lockFollowers(tx, command.id)) {
       if (isGood) await this.commands.release(tx, follower, new Date(outcome.finishedAt));
       else await this.cancel(tx, follower, 'Not started, because an earlier step failed.');

@@ -54,3 +54,10 @@ describe(isResent.name, () => {
     expect(isResent({ outcome: 'refused', error: null })).toBe(false);
   });
 });
+
+it("keeps the agent's text for the owner of a site, and has none if the agent sends none", () => {
+  const command = { machineName: 'node-1', type: 'backup.restore' } as const;
+  const failed = { outcome: 'failed', error: { code: 'capacity', message: 'The store is full.' } } as const;
+  expect(failureOf(command, { ...failed, result: { forOwner: 'No space.' } }).forOwner).toBe('No space.');
+  expect(failureOf(command, { ...failed, result: null })).not.toHaveProperty('forOwner');
+});

@@ -1,4 +1,4 @@
-import { type CommandOutcome, type CommandType, UNKNOWN_BASE } from '#libs/contracts';
+import { type CommandOutcome, type CommandType, ownerFailure, UNKNOWN_BASE } from '#libs/contracts';
 import type { OperationFailure } from '../../records/operations/operation.js';
 
 /** The result of an operation step, derived from the outcome of its command. */
@@ -31,7 +31,7 @@ export function endingOf({ outcome, error, startedAt, finishedAt, repeated }: Re
 /** Builds the error of an operation from the outcome of the first node that failed. */
 export function failureOf(
   { machineName, type }: { readonly machineName: string; readonly type: CommandType },
-  { outcome, error }: Pick<CommandOutcome, 'outcome' | 'error'>,
+  { outcome, error, result }: Pick<CommandOutcome, 'outcome' | 'error'> & { readonly result?: unknown },
 ): OperationFailure {
   // The manager validates every command before sending it. If an agent still rejects a command as invalid, the agent
   // must be running a different version.
@@ -41,6 +41,7 @@ export function failureOf(
     code: outcome === 'interrupted' ? 'interrupted' : (error?.code ?? 'command-failed'),
     message: `${machineName}: ${error?.message ?? `the command was ${outcome}`}`,
     hint: outcome === 'succeeded' ? null : isOfAnotherVersion ? OTHER_VERSION : hints[outcome],
+    ...ownerFailure.safeParse(result).data,
   };
 }
 

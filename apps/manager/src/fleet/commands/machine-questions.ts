@@ -1,11 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import { type CommandPayload, type CommandType, hasSecretResult } from '#libs/contracts';
+import { describeCodeToOwner, DomainError } from '#libs/errors';
 import { type Actor, recordedActor } from '../../platform/actor/actor.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { CommandOutbox } from './command-outbox.js';
 import { decryptResult } from './secret-results.js';
+import type { OperationFailure } from '../../records/operations/operation.js';
 
 export interface MachineQuestion<T extends CommandType> {
   readonly machineId: string;
@@ -20,12 +22,12 @@ export interface MachineQuestion<T extends CommandType> {
 }
 
 /** A node has refused a question, or could not answer it. */
-export class QuestionFailed extends Error {
-  constructor(
-    message: string,
-    readonly failureCode: string | undefined,
-  ) {
-    super(message);
+export class QuestionFailed extends DomainError {
+  readonly failureCode: string;
+
+  constructor({ code, message, forOwner }: OperationFailure) {
+    super('command-failed', message, { forOwner: forOwner ?? describeCodeToOwner(code) });
+    this.failureCode = code;
   }
 }
 
@@ -63,7 +65,7 @@ export class MachineQuestions {
     const { state, result, error } = await this.operations.waitFor(id, patienceMs);
     if (state === 'running') throw new Error(`${machineName} did not answer within ${patienceMs / 1000} s.`);
     if (state !== 'succeeded')
-      throw new QuestionFailed(error?.message ?? `${machineName} could not answer.`, error?.code);
+      throw new QuestionFailed(error ?? { code: 'command-failed', message: `${machineName} could not answer.` });
     if (!hasSecretResult(type)) return result;
     await this.eraseResult(id);
     return decryptResult(this.cipher, result);

@@ -91,7 +91,12 @@ export interface Progress {
   readonly waiting: readonly WaitingName[];
   readonly holds: readonly Hold[];
   /** Why the names that are ready could not be ordered. */
-  readonly problem: { readonly reason: string; readonly sinceMs: number } | null;
+  readonly problem: {
+    readonly reason: string;
+    readonly sinceMs: number;
+    /** A CA has refused the order. Other problems are in the cluster. */
+    readonly isRefusal?: boolean;
+  } | null;
   readonly recentOrdersMs: readonly number[];
   /** Null without a certificate. */
   readonly renewal: Renewal | null;

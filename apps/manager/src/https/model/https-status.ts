@@ -9,6 +9,7 @@ import {
 } from './automatic-certificate.js';
 import type { HttpsMode } from '../../sites/model/site.js';
 import type { HttpsStatusView } from './https-status.dto.js';
+import { wordFor } from '../../platform/actor/audience.js';
 
 const DAY_MS = 86_400_000;
 /** An admin hears of an imported certificate this long before its replacement stops waiting for its names. */
@@ -37,6 +38,13 @@ export function explainDelay({ problem, waiting, wait = null }: Progress, issued
   if (wait !== null) return `${problem === null ? '' : `${problem.reason} `}${explainWait(wait)}`;
   const first = waiting.find(({ name }) => issued?.names.includes(name)) ?? waiting[0];
   return problem?.reason ?? (first === undefined ? null : `${shownDomain(first.name)}: ${first.reason}`);
+}
+
+function wordProblem(progress: Progress): Progress {
+  const { problem } = progress;
+  if (problem === null || problem.isRefusal === true) return progress;
+  const reason = wordFor(problem.reason, 'The certificate cannot be ordered yet. If that lasts, ask your provider.');
+  return { ...progress, problem: { ...problem, reason } };
 }
 
 export const httpsOff = (reason: string): HttpsStatusView => ({
@@ -71,7 +79,9 @@ export function httpsStatusOf(
   const isLate = issued !== null && isOverdue(issued, progress, now.getTime());
   const isFailing = isLate || now.getTime() - (progress.problem?.sinceMs ?? Infinity) > PASSING_PROBLEM_MS;
   const state = isFailing ? 'failing' : secured === names.length ? 'secured' : secured > 0 ? 'partial' : 'waiting';
-  const delay = hasAuthority ? (explainDelay(progress, issued) ?? 'The names are being checked.') : NO_AUTHORITY;
+  const delay = hasAuthority
+    ? (explainDelay(wordProblem(progress), issued) ?? 'The names are being checked.')
+    : NO_AUTHORITY;
   const lateness = isExpired ? 'The certificate has expired. ' : isLate ? 'The renewal is overdue. ' : '';
   return {
     state,

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type LoginBlocksAnswer, loginBlocksAnswer, mailboxUsageAnswer } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { DomainError, SERVER_UNAVAILABLE } from '#libs/errors';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { recordMailboxErasure } from '../../databases/model/webmail-erasures.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
@@ -20,7 +20,10 @@ import { MailConditions } from '../status/mail-conditions.js';
 import type { EraseMailbox, MailboxUsagesView, MailboxUsageView } from './mailbox-tools.dto.js';
 
 const tooOld = ({ name }: ReportingNode): DomainError =>
-  new DomainError('conflict', `The agent on ${name} is too old for this.`, { hint: 'Update that agent.' });
+  new DomainError('conflict', `The agent on ${name} is too old for this.`, {
+    hint: 'Update that agent.',
+    forOwner: SERVER_UNAVAILABLE,
+  });
 
 /** Has the node that serves mail measure and erase mailboxes, and list and lift the blocks of logins. */
 @Injectable()

@@ -22,6 +22,7 @@ import { readClientNameStatuses } from './client-name-statuses.js';
 import { findAddressFault } from './mailbox-conditions.js';
 import type { MailAddressStatusView, MailDomainStatusView } from './mail-objects.dto.js';
 import { type MailCondition, MailConditions, noMailService } from '../status/mail-conditions.js';
+import { wordCondition } from '../../platform/actor/audience.js';
 
 const HAS_MOVED = 'Its MX records lead to another provider, so mail from this cluster goes there too.';
 
@@ -111,7 +112,9 @@ const createJudge =
   ({ siteId, name }: SiteObjectEntity): ServerCondition => {
     const obstacle = findMailObstacle(domainOf(name), sites.get(siteId) ?? { state: 'archived', domains: [] });
     if (obstacle !== null || service === null) return down(obstacle ?? noMailService().message);
-    return service.holder === null ? { state: service.state, reason: service.reason } : { state: 'up', reason: '' };
+    return service.holder === null
+      ? wordCondition({ state: service.state, reason: service.reason }, 'mail service')
+      : { state: 'up', reason: '' };
   };
 
 function judgeForwarder({ name, spec }: MailForwarder, routing: Routing): ServerCondition | null {

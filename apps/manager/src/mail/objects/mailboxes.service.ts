@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import { hashPassword, matchesPasswordHash } from '#libs/uploads';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import type { NewObject, ObjectPatch } from '../../changes/kinds/kind-bodies.js';
@@ -126,6 +126,7 @@ export class Mailboxes extends NamedByAddress<Mailbox> {
       `The agent on ${outdated.name} is too old to keep the former mail of ${address} apart.`,
       {
         hint: 'Update that agent, or set the generation 1 to get the former messages and contacts.',
+        forOwner: `The former mail of ${address} cannot be kept apart yet. ${ASK_PROVIDER}`,
       },
     );
   }

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import { domainOf } from '#libs/mail';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import type { NewObject, ObjectPatch } from '../../changes/kinds/kind-bodies.js';
@@ -39,6 +39,7 @@ export abstract class NamedByAddress<Row extends SiteObjectEntity> extends SiteO
     if (await tx.existsBy(SiteObjectEntity, { kind: 'mail-domain', siteId, name: domain })) return;
     throw new DomainError('conflict', `${domain} is not a mail domain of the site.`, {
       hint: 'An operator can add it on the page of the site, or with "directorate mail domains add".',
+      forOwner: `${domain} is not a mail domain of the site. ${ASK_PROVIDER}`,
     });
   }
 }

@@ -6,7 +6,7 @@ import {
   mailQueueAnswer,
   mailTraceAnswer,
 } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, messageOf, ownerMessageOf } from '#libs/errors';
 import { type MachineQuestion, MachineQuestions } from '../../fleet/commands/machine-questions.js';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -65,7 +65,7 @@ export class MailTools {
         machineName: node.name,
       });
     } catch (error) {
-      throw new DomainError('conflict', messageOf(error), { cause: error });
+      throw new DomainError('conflict', messageOf(error), { cause: error, forOwner: ownerMessageOf(error) });
     }
   }
 }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { ObservedWriterRole } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import type { ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
 import { type MailPlacement, readMailPlacement } from '../model/mail-placement.js';
 import { type MailServiceEntity, readMailService } from '../model/mail-service.entity.js';
@@ -58,6 +58,7 @@ export class MailConditions {
 export const noMailService = (): DomainError =>
   new DomainError('conflict', 'The cluster has no mail service.', {
     hint: 'An operator can add one under Mail → Service and relay, or with "directorate mail services add".',
+    forOwner: `Mail is not available yet. ${ASK_PROVIDER}`,
   });
 
 export function judgeMailService(

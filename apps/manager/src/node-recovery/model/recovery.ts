@@ -1,6 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { type LostItem, MAIL_QUEUE_OWNER } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import { preparedRows } from '../../platform/database/prepared.js';
 
 export const PART_KINDS = ['store', 'database-service', 'mail-service'] as const;
@@ -80,5 +80,6 @@ export async function assertSitesAreRecovered(
   if (held === undefined) return;
   throw new DomainError('conflict', `The data of ${held.name} has not been recovered yet.`, {
     hint: 'An admin can finish the recovery with "directorate nodes recover".',
+    forOwner: `The data of ${held.name} has not been recovered yet. ${ASK_PROVIDER}`,
   });
 }

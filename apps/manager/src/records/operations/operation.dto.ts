@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsIn, Matches } from 'class-validator';
-import { adviceOf, type Remedy } from '#libs/errors';
+import { adviceOf, describeCodeToOwner, type Remedy } from '#libs/errors';
 import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { ObjectView } from '../../platform/http/bodies/object.dto.js';
 import { IsLine, Optional } from '../../platform/http/bodies/text.js';
@@ -14,6 +14,7 @@ import {
   type StepState,
 } from './operation.js';
 import { RemedyProperty } from '../../platform/http/problems/remedy.dto.js';
+import { isForOwner, wordFor } from '../../platform/actor/audience.js';
 
 export class ActorView {
   userId!: string;
@@ -46,6 +47,10 @@ export class StepView {
   state!: StepState;
 
   detail!: string | null;
+
+  /** True if the detail says only that the step went well. */
+  isRoutine?: boolean;
+
   startedAt!: Date | null;
   finishedAt!: Date | null;
 }
@@ -53,6 +58,9 @@ export class StepView {
 export class LogLineView {
   at!: Date;
   line!: string;
+
+  /** True for the progress that every change has. */
+  isRoutine?: boolean;
 }
 
 export class FailureView {
@@ -143,27 +151,32 @@ export class OperationsQuery extends ListQuery {
   subjectId?: string;
 }
 
-export const toFailureView = (error: OperationFailure): FailureView => ({
-  code: error.code,
-  message: error.message,
-  hint: null,
-  ...adviceOf(error),
-});
+export function toFailureView(error: OperationFailure): FailureView {
+  const { code, message, forOwner } = error;
+  if (isForOwner()) return { code, message: forOwner ?? describeCodeToOwner(code), hint: null };
+  return { code, message, hint: null, ...adviceOf(error) };
+}
+
+/** Warnings name the nodes that the work is waiting for. */
+export const wordWarning = (warning: string | null): string | null =>
+  warning && wordFor(warning, 'Some of the work is not finished. If that lasts, ask your provider.');
 
 export function toOperationView(operation: Operation): OperationView {
   const { error } = operation;
   return {
     ...operation,
     result: isSecretResult(operation.result) ? null : operation.result,
-    steps: operation.steps.map(({ name, title, state, detail, startedAt, finishedAt }) => ({
+    steps: operation.steps.map(({ name, title, state, detail, isRoutine, startedAt, finishedAt }) => ({
       name,
       title,
       state,
-      detail,
+      detail: wordFor(detail, null),
+      ...(isRoutine === true && { isRoutine }),
       startedAt,
       finishedAt,
     })),
-    log: operation.log.map(({ at, line }) => ({ at, line })),
+    log: operation.log.map(({ at, line, isRoutine }) => ({ at, line, ...(isRoutine === true && { isRoutine }) })),
+    warning: wordWarning(operation.warning),
     error: error === null ? null : toFailureView(error),
   };
 }

@@ -62,6 +62,9 @@ export class OperationStepEntity {
   @Column('text', { nullable: true })
   detail!: string | null;
 
+  @Column('boolean', { default: false })
+  isRoutine!: boolean;
+
   @Column('timestamptz', { nullable: true })
   startedAt!: Date | null;
 
@@ -82,4 +85,10 @@ export class OperationLogEntity {
 
   @Column('text')
   line!: string;
+
+  @Column('text', { nullable: true })
+  note!: string | null;
+
+  @Column('boolean')
+  isRoutine!: boolean;
 }

@@ -6,7 +6,7 @@ import { preparedRows, readEntities } from '../../platform/database/prepared.js'
 import { Transactor } from '../../platform/database/transactor.js';
 import { type ListRules, type Page, paginate } from '../../platform/http/lists/paginate.js';
 import type { OperationsQuery } from './operation.dto.js';
-import type { NewOperation, Operation, OperationState, StepState } from './operation.js';
+import type { LogEntry, NewOperation, Operation, OperationState, StepState } from './operation.js';
 import { OperationEntity, OperationLogEntity, OperationStepEntity } from './operation.entity.js';
 
 const LIST_RULES: ListRules<OperationEntity> = {
@@ -18,6 +18,7 @@ const LIST_RULES: ListRules<OperationEntity> = {
   filters: { state: 'state', kind: 'kind', subjectId: 'subject_id' },
 };
 const LOG_LINES_SHOWN = 1000;
+const LINE_MAX_LENGTH = 2000;
 
 @Injectable()
 export class OperationRepository {
@@ -106,8 +107,9 @@ export class OperationRepository {
     );
   }
 
-  async appendLog(tx: EntityManager, operationId: string, line: string): Promise<void> {
-    await tx.insert(OperationLogEntity, { operationId, at: this.clock.now(), line });
+  async appendLog(tx: EntityManager, operationId: string, { line, note, isRoutine = false }: LogEntry): Promise<void> {
+    const texts = { line: line.slice(0, LINE_MAX_LENGTH), note: note?.slice(0, LINE_MAX_LENGTH) ?? null };
+    await tx.insert(OperationLogEntity, { operationId, at: this.clock.now(), ...texts, isRoutine });
   }
 
   async find(id: string, manager: EntityManager = this.transactor.reader): Promise<Operation | null> {

@@ -13,6 +13,8 @@ export interface OperationFailure {
   readonly message: string;
   readonly hint?: string | null;
   readonly remedy?: Remedy;
+  /** What the owner of a site reads. Without it, the owner learns only what the code says. */
+  readonly forOwner?: string;
 }
 
 export interface OperationSubject {
@@ -26,13 +28,22 @@ export interface OperationStep {
   readonly title: string;
   readonly state: StepState;
   readonly detail: string | null;
+  /** The detail says only that the step went well. */
+  readonly isRoutine?: boolean;
   readonly startedAt: Date | null;
   readonly finishedAt: Date | null;
 }
 
-export interface OperationLogLine {
-  readonly at: Date;
+export interface LogEntry {
   readonly line: string;
+  /** What the activity of a site shows of this line, also to the site's owner. It names no node. */
+  readonly note?: string | null | undefined;
+  /** Every change has such a line. */
+  readonly isRoutine?: boolean;
+}
+
+export interface OperationLogLine extends LogEntry {
+  readonly at: Date;
 }
 
 /** A long-running task with its steps, progress and outcome. */

@@ -7,12 +7,13 @@ import { Transactor } from '../../platform/database/transactor.js';
 import {
   isFinished,
   isMeasured,
-  percentOf,
+  type LaggingNode,
+  type LogEntry,
   type NewOperation,
   type Operation,
   type OperationFailure,
+  percentOf,
   type StepState,
-  type LaggingNode,
 } from './operation.js';
 import { OperationRepository } from './operation.repository.js';
 
@@ -55,6 +56,11 @@ export class OperationsService {
     return this.moveStep(id, step, 'succeeded', detail, tx);
   }
 
+  /** Completes a step with a detail that a brief report can leave out. */
+  completeRoutine(id: string, step: string, detail: string, tx: EntityManager): Promise<void> {
+    return this.moveStep(id, step, 'succeeded', detail, tx, true);
+  }
+
   failStep(id: string, step: string, detail?: string, tx?: EntityManager): Promise<void> {
     return this.moveStep(id, step, 'failed', detail, tx);
   }
@@ -77,9 +83,9 @@ export class OperationsService {
     await this.notifications.announce(tx, 'directorate_operation', id);
   }
 
-  async log(id: string, line: string, tx?: EntityManager): Promise<void> {
+  async log(id: string, entry: string | LogEntry, tx?: EntityManager): Promise<void> {
     await this.within(tx, async (manager) => {
-      await this.operations.appendLog(manager, id, line.slice(0, 2000));
+      await this.operations.appendLog(manager, id, typeof entry === 'string' ? { line: entry } : entry);
       await this.notifications.announce(manager, 'directorate_operation', id);
     });
   }
@@ -141,6 +147,7 @@ export class OperationsService {
     state: StepState | null,
     detail: string | undefined,
     tx: EntityManager | undefined,
+    isRoutine = false,
   ): Promise<void> {
     await this.within(tx, async (manager) => {
       const operation = await this.operations.lock(manager, id);
@@ -154,7 +161,7 @@ export class OperationsService {
         step.startedAt ??= now;
         step.finishedAt = state === 'running' ? null : now;
       }
-      if (detail !== undefined) step.detail = detail;
+      if (detail !== undefined) Object.assign(step, { detail, isRoutine });
       await this.operations.saveStep(manager, step);
       const states = isMeasured(operation) ? [] : await this.operations.readStepStates(manager, id);
       const percent = Math.min(99, percentOf(states.map((one) => ({ state: one }))));

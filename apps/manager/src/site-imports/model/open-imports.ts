@@ -30,7 +30,10 @@ export async function assertSiteIsIdle(
   await assertSitesAreRecovered(tx, [{ id, name }]);
   if ((await readOpenMoves(tx)).some(({ siteId }) => siteId === id)) {
     const advice = advise`Wait for the move to finish, or cancel it ${actions.call('siteMoves.cancel', { id })}.`;
-    throw new DomainError('conflict', `The site ${name} is being moved to another store.`, advice);
+    throw new DomainError('conflict', `The site ${name} is being moved to another store.`, {
+      ...advice,
+      forOwner: `The site ${name} is being moved. Try again later.`,
+    });
   }
   if ((await openImports(tx)).some(({ site }) => site === name))
     throw new DomainError('conflict', `An import, a restore or a dump of ${name} is running.`, {

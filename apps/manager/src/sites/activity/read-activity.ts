@@ -5,9 +5,9 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import type { PageQuery } from '../../platform/http/lists/list.dto.js';
 import { type ListRules, type Page, paginate } from '../../platform/http/lists/paginate.js';
 import { OperationEntity } from '../../records/operations/operation.entity.js';
-import { listLogNotes, listResultNotes } from './operation-notes.js';
+import { listResultNotes } from './operation-notes.js';
 import type { SiteActivityView } from './site-activity.dto.js';
-import { toFailureView } from '../../records/operations/operation.dto.js';
+import { toFailureView, wordWarning } from '../../records/operations/operation.dto.js';
 
 const RULES: ListRules<OperationEntity> = {
   entity: OperationEntity,
@@ -22,7 +22,7 @@ const OF_SITE = `id = ANY (ARRAY(SELECT o.id FROM site s JOIN operation o ON o.s
   WHERE s.id = ?))`;
 /** Where the files are stored is the provider's business. */
 const WITHOUT_MOVES = { sql: 'kind <> ALL (?)', value: ['site.move', 'site.cancel-move', 'site.release'] };
-const LAST_LINES = `SELECT id, ARRAY(SELECT line FROM operation_log WHERE operation_id = id ORDER BY position DESC LIMIT 200) AS lines
+const LAST_NOTES = `SELECT id, ARRAY(SELECT note FROM operation_log WHERE operation_id = id AND note IS NOT NULL ORDER BY position DESC LIMIT 200) AS lines
   FROM unnest($1::char(26)[]) id`;
 
 /** Lists the operations of a site. A customer gets only the title and the state of those that others have started. */
@@ -37,7 +37,7 @@ export async function readActivity(
   const readable = items.filter((one) =>
     isCustomer ? one.actor.userId === actor.userId : actor.scopes.has('operations:read'),
   );
-  const logs = await rowsOf<{ id: string; lines: string[] }>(reader, LAST_LINES, [readable.map(({ id }) => id)]);
+  const logs = await rowsOf<{ id: string; lines: string[] }>(reader, LAST_NOTES, [readable.map(({ id }) => id)]);
   const linesById = new Map(logs.map(({ id, lines }) => [id, lines.toReversed()]));
   return {
     page,
@@ -58,8 +58,8 @@ function toSummary(operation: OperationEntity, now: Date): Omit<SiteActivityView
   return { id, kind, title, objectName, state, createdAt, durationMs };
 }
 
-function toDetails({ kind, actor, result, warning, error }: OperationEntity, lines: readonly string[]): Details {
-  const notes = [...listLogNotes(lines), ...listResultNotes(kind, result), ...(warning === null ? [] : [warning])];
+function toDetails({ kind, actor, result, warning, error }: OperationEntity, logged: readonly string[]): Details {
+  const notes = [...logged, ...listResultNotes(kind, result), wordWarning(warning) ?? []].flat();
   return {
     userName: actor.userName,
     notes: [...new Set(notes)],

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import { servedNames } from '#libs/sites';
 import { readCertificateRecords } from '../../https/model/read-certificates.js';
 import { isImported } from '../../https/model/automatic-certificate.js';
@@ -109,6 +109,7 @@ export class DomainClaim {
       throw new DomainError('name-taken', `Other customers have names in ${listDomains([{ domain }])}: ${names}.`, {
         faults: [{ pointer: at(domain), message: `overlaps names of other customers: ${names}` }],
         hint: RELEASE_HINT,
+        forOwner: `${listDomains([{ domain }])} is not available. ${ASK_PROVIDER}`,
       });
     }
     const taken = this.listTaken(held);

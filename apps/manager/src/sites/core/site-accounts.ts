@@ -55,7 +55,10 @@ export async function placeInAccounts(
     };
     assertNoSharedSettings(actor, usual, spec);
     if (!isOperator && spec.store !== undefined)
-      throw new DomainError('forbidden', 'Only an operator can choose the store of a site.', ASK_AN_OPERATOR);
+      throw new DomainError('forbidden', 'Only an operator can choose the store of a site.', {
+        ...ASK_AN_OPERATOR,
+        forOwner: 'Only an operator can choose where a site is stored.',
+      });
     placed.push({
       accountId: account?.id ?? null,
       quotaBytes,

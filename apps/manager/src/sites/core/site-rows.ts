@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { canonicalAddress, SITE_UIDS } from '#libs/domain';
-import { actions, advise, DomainError, type FieldFault } from '#libs/errors';
+import { actions, advise, ASK_PROVIDER, DomainError, type FieldFault } from '#libs/errors';
 import {
   DOMAIN_MAX_LENGTH,
   DOMAIN_TOO_LONG,
@@ -303,11 +303,10 @@ async function storesOf(
   const stores = await rowsOf<{ id: string; name: string }>(tx, `SELECT id, name FROM store ${DEFAULT_FIRST}`);
   const [usual] = stores;
   if (usual === undefined) {
-    throw new DomainError(
-      'conflict',
-      'There is no store for the files of sites yet.',
-      advise`Add one first ${actions.call('stores.create')}.`,
-    );
+    throw new DomainError('conflict', 'There is no store for the files of sites yet.', {
+      ...advise`Add one first ${actions.call('stores.create')}.`,
+      forOwner: `There is no storage for sites yet. ${ASK_PROVIDER}`,
+    });
   }
   const faults: FieldFault[] = [];
   const chosen = inputs.map(({ spec }, index) => {

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
@@ -29,7 +29,10 @@ export class SiteServers {
         `The site ${site.name} is paused while its files are moved, restored or recovered.`,
       );
     const serving = reporting.filter(({ id }) => nodes.some((node) => node.nodeId === id && node.state === 'serving'));
-    if (serving.length === 0) throw new DomainError('conflict', `No app server can ${task}. ${reason}`);
+    if (serving.length === 0)
+      throw new DomainError('conflict', `No app server can ${task}. ${reason}`, {
+        forOwner: `No server can ${task}. ${ASK_PROVIDER}`,
+      });
     return machines
       .filter(({ id }) => serving.some((node) => node.id === id))
       .toSorted((one, other) => Number(one.isInMaintenance) - Number(other.isInMaintenance));

@@ -1,8 +1,10 @@
 import type { ObservedState } from '#libs/domain';
+import { ASK_PROVIDER } from '#libs/errors';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { ServingState, SiteNodeView } from './site.dto.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import type { NodeAddress } from '../../fleet/machine-documents/cluster-view.js';
+import { isForOwner, wordCondition } from '../../platform/actor/audience.js';
 
 export interface SiteCondition {
   readonly state: ObservedState;
@@ -93,6 +95,29 @@ export class ServedSites {
     if (fault === undefined) return { ...served, nodes };
     return { state: served.state === 'up' ? 'degraded' : served.state, reason: fault, nodes };
   }
+}
+
+const OWNER_REASONS: Readonly<Record<ServingState, string>> = {
+  serving: 'is served',
+  suspended: 'visitors see a page that says it is suspended',
+  paused: 'only static files are served; PHP requests wait',
+  waiting: 'The site is being set up.',
+  failed: `The site could not be set up. ${ASK_PROVIDER}`,
+  unknown: 'There is no recent report on the site.',
+};
+
+/** The reasons name nodes and quote their reports, so the owner of the site gets others. */
+export function wordSiteCondition(condition: SiteCondition, siteState: SiteEntity['state']): SiteCondition {
+  if (!isForOwner() || siteState === 'archived') return condition;
+  const nodes = condition.nodes.map(({ nodeId, name, state, since }) => ({
+    nodeId,
+    name,
+    state,
+    reason: OWNER_REASONS[state],
+    since,
+  }));
+  const isStarting = nodes.some(({ state }) => state === 'waiting') && !nodes.some(({ state }) => state === 'failed');
+  return { ...wordCondition(condition, 'site'), ...(isStarting && { reason: OWNER_REASONS.waiting }), nodes };
 }
 
 const ANSWERING: readonly ServingState[] = ['serving', 'suspended', 'paused'];

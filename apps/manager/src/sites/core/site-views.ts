@@ -21,7 +21,7 @@ import { statusOfCertificate } from './certificate.js';
 import type { CertificateStatusView, SitesQuery, SiteView } from './site.dto.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import { ALL_DEFAULT_LIMITS } from '../model/site-totals.js';
-import { ServedSites } from './site-status.js';
+import { ServedSites, wordSiteCondition } from './site-status.js';
 import { SiteHistory } from './site-history.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 import { AddressPairs } from './address-pairs.js';
@@ -113,7 +113,7 @@ export class SiteViews {
       const { description, quotaBytes, quotaFiles, virtualIp, php, state, archivedAt } = site;
       const store = stores.get(site.storeId);
       const { usedBytes = null, usedFiles = null } = store?.used.get(name) ?? {};
-      const condition = served.readCondition(site, pairFaults.get(virtualIp));
+      const condition = wordSiteCondition(served.readCondition(site, pairFaults.get(virtualIp)), state);
       const move = moves.get(id);
       return {
         id,

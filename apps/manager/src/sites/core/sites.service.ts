@@ -46,6 +46,7 @@ import type { CreateSite, CreateSites, PatchSite, SiteSpecPatch, SitesQuery } fr
 import { SiteEntity } from '../model/site.entity.js';
 import { otherVirtualIp, SiteRows } from './site-rows.js';
 import { SiteServices } from './site-services.js';
+import { isForOwner } from '../../platform/actor/audience.js';
 
 const RULES: ListRules<SiteEntity> = {
   entity: SiteEntity,
@@ -337,7 +338,8 @@ export class SitesService {
     const served = sites.filter(({ state }) => state !== 'archived');
     const places = served.map(({ virtualIp, certificate }) => ({ virtualIp, needsTls: certificate !== null }));
     const advice = await this.services.provide(tx, actor, terms, places);
-    return [...advice, ...served.flatMap(warnOfUncoveredNames), ...(await warnOfUnenforcedQuotas(tx, served))];
+    const ofNames = served.flatMap(warnOfUncoveredNames);
+    return isForOwner() ? ofNames : [...advice, ...ofNames, ...(await warnOfUnenforcedQuotas(tx, served))];
   }
 
   private change(

@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { findNextRun } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -11,6 +11,7 @@ import { SiteObjects } from '../objects/site-objects.js';
 import { cronJobApi, type CronJobStatusView } from './cron-job.dto.js';
 import { type CronJob, type CronJobSpec, scheduledSinceOf, timingOf } from './cron-job.js';
 import { readLastRuns } from './cron-runs.js';
+import { wordFor } from '../../platform/actor/audience.js';
 
 /** Manages the cron jobs of sites. The app servers run them without the manager. */
 @Injectable()
@@ -84,7 +85,7 @@ export class CronJobs extends SiteObjects<CronJob> {
 
 function findObstacle({ name, state }: OwningSite, hasNode: boolean): string | null {
   if (state !== 'active') return `The site ${name} is ${state}.`;
-  return hasNode ? null : 'No node has the role app-server.';
+  return hasNode ? null : wordFor('No node has the role app-server.', `No server can run it. ${ASK_PROVIDER}`);
 }
 
 async function hasAppServer(tx: EntityManager): Promise<boolean> {

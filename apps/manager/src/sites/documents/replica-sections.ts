@@ -1,6 +1,6 @@
 import { isIPv6 } from 'node:net';
 import type { DocumentSections, KeptStore } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { DomainError, SERVER_UNAVAILABLE } from '#libs/errors';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
 import { livingReplica, type Replica } from '../../storage/model/replica.js';
 import type { StoreEntity } from '../../storage/model/store.entity.js';
@@ -56,6 +56,7 @@ function assertOnlyStore({ name }: ViewedMachine, store: StoreEntity, kept: read
     `${name} cannot both have a copy of the store ${store.name} and host the store ${other.name}.`,
     {
       hint: 'The two nodes of a replicated store cannot host another store.',
+      forOwner: SERVER_UNAVAILABLE,
     },
   );
 }
@@ -66,6 +67,7 @@ function assertMayServe(machine: ViewedMachine, storeName: string, replica: Repl
   const work = machine.roles.includes('app-server') ? 'have the role app-server' : 'mount it for an identity';
   throw new DomainError('conflict', `${machine.name} cannot both have a copy of the store ${storeName} and ${work}.`, {
     hint,
+    forOwner: SERVER_UNAVAILABLE,
   });
 }
 

@@ -36,6 +36,7 @@ export class FileConnection {
       throw new DomainError('node-unreachable', `The action was interrupted: ${messageOf(cause)}.`, {
         cause,
         hint: 'No file is left half written. Check the result, and try again.',
+        forOwner: 'The action was interrupted. No file is left half written. Check the result, and try again.',
       });
     } finally {
       discardRest?.();
@@ -53,7 +54,9 @@ export class FileConnection {
         left -= chunk.length;
         if (left <= 0) return;
       }
-      throw new DomainError('node-unreachable', 'The download was interrupted.');
+      throw new DomainError('node-unreachable', 'The download was interrupted.', {
+        forOwner: 'The download was interrupted.',
+      });
     }
     return Readable.from(readExactly(), { objectMode: false }).once('close', () => this.close());
   }

@@ -130,11 +130,14 @@ export class Files {
         const silence = `${machine.name} does not answer: ${messageOf(cause)}`;
         first ??=
           cause instanceof DomainError
-            ? new DomainError('conflict', cause.message)
-            : new DomainError('node-unreachable', actor.role === 'customer' ? OUT_OF_REACH : silence, { cause });
+            ? new DomainError('conflict', cause.message, { forOwner: OUT_OF_REACH })
+            : new DomainError('node-unreachable', actor.role === 'customer' ? OUT_OF_REACH : silence, {
+                cause,
+                forOwner: OUT_OF_REACH,
+              });
       }
     }
-    throw first ?? new DomainError('node-unreachable', OUT_OF_REACH);
+    throw first ?? new DomainError('node-unreachable', OUT_OF_REACH, { forOwner: OUT_OF_REACH });
   }
 
   /** The entry is written first, so that nothing happens unrecorded. A failure adds a second entry. */

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { htaccessAnswer } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, messageOf, ownerMessageOf } from '#libs/errors';
 import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
@@ -43,7 +43,7 @@ export class HtaccessChecks {
       });
       return { node: node.name, ...htaccessAnswer.parse(answer) };
     } catch (error) {
-      throw new DomainError('conflict', messageOf(error), { cause: error });
+      throw new DomainError('conflict', messageOf(error), { cause: error, forOwner: ownerMessageOf(error) });
     }
   }
 }

@@ -1,12 +1,12 @@
 import { Injectable } from '@nestjs/common';
 import { LOG_LINE_MAX_LENGTH, MEMBER_PATHS, SITE_LOGS, siteLogAnswer, type SiteLogQuestion } from '#libs/contracts';
-import { messageOf } from '#libs/errors';
 import { NodeCalls } from '../../fleet/certificates/node-calls.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
 import { listAppServers } from './app-servers.js';
 import type { SiteLogLineView, SiteLogsQuery, SiteLogsView, UnreadNodeView } from './site-logs.dto.js';
+import { wordError } from '../../platform/actor/audience.js';
 
 /** Newer lines may still be in a buffer of nginx. A client that follows the logs would skip them. */
 const SETTLE_MS = 3000;
@@ -49,7 +49,7 @@ export class SiteLogs {
           lines.push(...own.map(({ atMs, ...line }) => ({ at: new Date(atMs), node, ...line })));
           lines = lines.sort((one, other) => one.at.getTime() - other.at.getTime()).slice(-limit);
         } catch (error) {
-          unreadNodes.push({ node, reason: messageOf(error) });
+          unreadNodes.push({ node, reason: wordError(error) });
         }
       }),
     );

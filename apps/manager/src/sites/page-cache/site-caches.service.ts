@@ -10,6 +10,7 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import { type AdvisedSite, SitesService } from '../core/sites.service.js';
 import { markPagesPurged, markProcessesEnded } from '../model/cache-times.js';
 import type { SiteEntity } from '../model/site.entity.js';
+import { wordFor } from '../../platform/actor/audience.js';
 
 const ACTIONS = { purge: 'site.purge-cache', restart: 'site.restart-php' } as const;
 const REQUESTS_PER_MINUTE = 10;
@@ -76,9 +77,11 @@ const describeSurvivors = (nodes: readonly ReportingNode[]): string[] =>
       ({ roles, report }) =>
         roles.includes('app-server') && report !== null && messagesVersionOf(report.agentVersion) < 5,
     )
-    .map(
-      ({ name }) =>
+    .map(({ name }) =>
+      wordFor(
         `The agent on ${name} is older than release 0.5, so the site's other processes keep running there. To end them, suspend and resume the site.`,
+        "The site's other processes may keep running. Ask your provider to end them.",
+      ),
     );
 
 /**

@@ -1,5 +1,7 @@
+import { ASK_PROVIDER } from '#libs/errors';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { LimitHitView, SitePhpStatusView, UnenforcedLimitsView } from './site-php.dto.js';
+import { wordFor } from '../../platform/actor/audience.js';
 
 /** Indexes what the app servers report about PHP and limits. It is built once for a whole list of sites. */
 export class PhpReports {
@@ -20,11 +22,11 @@ export class PhpReports {
     this.versions = first.filter((version) => others.every((versions) => versions.includes(version)));
     this.unenforcedOn = nodes.flatMap(({ node, report }) => {
       const reason = report.php?.unenforcedBecause;
-      return typeof reason === 'string' ? [{ node, reason }] : [];
+      return typeof reason === 'string' ? [{ node, reason: wordFor(reason, ASK_PROVIDER) }] : [];
     });
     this.unsandboxedOn = nodes.flatMap(({ node, report }) => {
       const reason = report.php?.unsandboxedBecause;
-      return typeof reason === 'string' ? [{ node, reason }] : [];
+      return typeof reason === 'string' ? [{ node, reason: wordFor(reason, ASK_PROVIDER) }] : [];
     });
     const hits = nodes
       .flatMap(({ node, report }) => (report.php?.hits ?? []).map((hit) => ({ ...hit, node, at: new Date(hit.at) })))

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { DomainError, SERVER_UNAVAILABLE } from '#libs/errors';
 import { visit, type Visit } from '#libs/sites';
 import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
 import { CheckTrials } from '../../load-balancing/services/trials/check-trials.service.js';
@@ -48,7 +48,10 @@ export class SiteProofs {
     const machines = await this.machines.list(this.transactor.reader);
     const nodes = machines.filter(({ roles }) => roles.includes('app-server'));
     if (nodes.length === 0) {
-      throw new DomainError('conflict', 'No node has the role app-server.', { hint: 'Add one first.' });
+      throw new DomainError('conflict', 'No node has the role app-server.', {
+        hint: 'Add one first.',
+        forOwner: SERVER_UNAVAILABLE,
+      });
     }
     return this.trials.begin(actor, {
       spec: {

@@ -8,7 +8,7 @@ import {
   type SiteRunProgress,
   type SiteRunRequest,
 } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, messageOf, SERVER_UNAVAILABLE } from '#libs/errors';
 import { AccessWatch } from '../../access/authentication/access-watch.js';
 import { NodeCalls } from '../../fleet/certificates/node-calls.js';
 import type { Machine } from '../../fleet/machines/machine.js';
@@ -173,7 +173,10 @@ export class SiteRuns implements OnApplicationBootstrap {
       if (refusal === undefined) return machine;
       first ??= { ...refusal, message: `${machine.name} has not started the command. ${refusal.message}` };
     }
-    throw new DomainError(first?.code ?? 'conflict', first?.message ?? 'No app server can run the command.');
+    throw new DomainError(first?.code ?? 'conflict', first?.message ?? 'No app server can run the command.', {
+      forOwner:
+        first?.code === 'too-many-requests' ? 'Too many commands are running. Try again later.' : SERVER_UNAVAILABLE,
+    });
   }
 
   private async call(machine: Machine, body: SiteRunRequest): Promise<SiteRunAnswer> {
@@ -184,6 +187,7 @@ export class SiteRuns implements OnApplicationBootstrap {
       throw new DomainError('node-unreachable', `${machine.name} does not answer: ${messageOf(cause)}`, {
         cause,
         hint: 'The command may have run. Check its effect before you repeat it.',
+        forOwner: 'The server does not answer. The command may have run, so check its effect before you repeat it.',
       });
     }
   }
@@ -211,7 +215,10 @@ export class SiteRuns implements OnApplicationBootstrap {
 }
 
 function accept(answer: SiteRunAnswer): SiteRunAnswer {
-  if (answer.refusal !== undefined) throw new DomainError(answer.refusal.code, answer.refusal.message);
+  if (answer.refusal !== undefined)
+    throw new DomainError(answer.refusal.code, answer.refusal.message, {
+      forOwner: answer.refusal.code === 'not-found' ? 'The command has ended earlier.' : SERVER_UNAVAILABLE,
+    });
   return answer;
 }
 

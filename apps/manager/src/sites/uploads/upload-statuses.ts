@@ -2,6 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
 import { SFTP_PORT, uploadLoginOf, type UploadProtocol } from '#libs/contracts';
 import { keyFingerprintOf } from '#libs/uploads';
+import { ASK_PROVIDER } from '#libs/errors';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
@@ -15,6 +16,7 @@ import { type Identity, UploadIdentity } from './upload-identity.js';
 import { serves, UPLOAD_PORTS } from './upload-services.js';
 import { readDirectAddresses } from '../../load-balancing/addresses/read-addresses.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
+import { wordCondition, wordFor } from '../../platform/actor/audience.js';
 
 export type StatusLookup = (account: UploadAccount, site: OwningSite) => UploadAccountStatusView;
 type AccessLookup = (site: OwningSite, protocols: readonly UploadProtocol[]) => ServerCondition & { address: string };
@@ -32,7 +34,10 @@ export class UploadStatuses {
   async warnOfMissingServers(): Promise<string | null> {
     const { state, reason } = judgeUploadServers(await this.reports.readAll(), ['sftp']);
     if (state === 'up') return null;
-    return `Logins work only if every app server runs ProFTPD, from the packages proftpd-core and proftpd-mod-crypto. ${reason}`;
+    return wordFor(
+      `Logins work only if every app server runs ProFTPD, from the packages proftpd-core and proftpd-mod-crypto. ${reason}`,
+      `Logins may not work at the moment. ${ASK_PROVIDER}`,
+    );
   }
 
   async read(accounts: readonly UploadAccount[]): Promise<StatusLookup> {
@@ -82,8 +87,10 @@ export class UploadStatuses {
         .listPair(address)
         .map(judgeAt)
         .find(({ state }) => state !== 'up');
+      const overall: ServerCondition =
+        condition.state === 'up' && fault !== undefined ? { ...fault, state: 'degraded' } : condition;
       return {
-        ...(condition.state === 'up' && fault !== undefined ? { ...fault, state: 'degraded' } : condition),
+        ...(site.state === 'active' ? wordCondition(overall, 'login service') : overall),
         address: book.toPublic(address),
       };
     };

@@ -57,6 +57,10 @@ const lackOfSpace = (detail: string): RestoreRefused =>
   new RestoreRefused(
     'capacity',
     `The store has too little free space for the restored files${detail}. Nothing was changed. Restore fewer files, delete some, or enlarge the store.`,
+    {
+      forOwner:
+        'There is too little free space for the restored files. Nothing was changed. Restore fewer files, delete some, or ask your provider.',
+    },
   );
 
 async function assertFits(root: string, { bytes, inodes }: MeasuredPaths): Promise<void> {

@@ -1,4 +1,5 @@
 import { embedFile, errorOutputOf } from '#libs/host';
+import { ASK_PROVIDER } from '#libs/errors';
 import type { RunAsSite } from '../../shared/site-user.js';
 import { RestoreRefused } from './snapshot-entries.js';
 
@@ -6,7 +7,10 @@ const SCRIPT = embedFile(import.meta.url, './place-files.pl');
 
 const runScript = (run: RunAsSite, args: readonly string[]): Promise<void> =>
   run('/usr/bin/perl', ['-e', SCRIPT, ...args]).catch((cause: unknown) => {
-    throw new RestoreRefused('conflict', `${errorOutputOf(cause)}.`, { cause });
+    throw new RestoreRefused('conflict', `${errorOutputOf(cause)}.`, {
+      cause,
+      forOwner: `The restored files could not be put in place. ${ASK_PROVIDER}`,
+    });
   });
 
 /** Replaces all of these paths in `home` with those in `copy`, or none. `kept` is created for those that existed. */

@@ -68,7 +68,9 @@ export class FileSwitch {
   async switch(paths: readonly string[] | undefined): Promise<void> {
     await this.putBack();
     if (!(await exists(this.directory, 'staged')))
-      throw new RestoreRefused('conflict', 'The fetched files are no longer on the store.');
+      throw new RestoreRefused('conflict', 'The fetched files are no longer on the store.', {
+        forOwner: 'The fetched files are gone. Start the restore again.',
+      });
     const entries: z.infer<typeof journal> = [];
     for (const path of await (paths === undefined ? this.listAll() : this.findTargets(paths)))
       entries.push({ path, isStaged: await exists(this.staged, path) });

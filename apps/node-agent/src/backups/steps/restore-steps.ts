@@ -1,5 +1,5 @@
 import type { KeptStore, RestoreStep, RestoreStepResult, StoreDirectory } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { DomainError, ownerMessageOf, SERVER_UNAVAILABLE } from '#libs/errors';
 import { formatLocalDay } from '#libs/storage';
 import type { CommandHandlers } from '../../commands/command-handlers.js';
 import { describeImport } from '../../databases/transfers/database-transfers.js';
@@ -64,7 +64,9 @@ function findDirectory({ stores }: RestoreParts, store: string, site: string): S
   const { folders = [] } = stores().find(({ name }) => name === store) ?? {};
   const directory = folders.find(({ name, state, isCopy }) => name === site && state === 'present' && !isCopy);
   if (directory !== undefined) return directory;
-  throw new RestoreRefused('conflict', `This node does not serve the files of ${site} at the moment.`);
+  throw new RestoreRefused('conflict', `This node does not serve the files of ${site} at the moment.`, {
+    forOwner: SERVER_UNAVAILABLE,
+  });
 }
 
 async function runDatabaseStep(parts: RestoreParts, asked: RestoreStep): Promise<RestoreStepResult> {
@@ -86,7 +88,9 @@ async function runDatabaseStep(parts: RestoreParts, asked: RestoreStep): Promise
       isByOwner: hidesDestination,
     };
     const results = await parts.databaseTransfers.replace(selection.id, paths, options).catch((cause: unknown) => {
-      throw cause instanceof DomainError ? new RestoreRefused(cause.code, cause.message, { cause }) : cause;
+      throw cause instanceof DomainError
+        ? new RestoreRefused(cause.code, cause.message, { cause, forOwner: ownerMessageOf(cause) })
+        : cause;
     });
     for (const { name } of selection.databases) {
       const result = results.get(name);

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { pipeline, type Readable } from 'node:stream';
 import { createGzip } from 'node:zlib';
 import type { CommandPayload, HostedDatabase } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { ASK_PROVIDER, DomainError, messageOf, SERVER_UNAVAILABLE } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
 import type { ImportDirectory } from '../../shared/import-directory.js';
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
@@ -93,9 +93,11 @@ export class DatabaseTransfers {
       Promise.resolve(this.findService(serviceId)?.report().state === 'serving');
     await until(isServing, START_SECONDS, this.clock);
     if (await this.settle(serviceId, receiptId))
-      return { previousDump: null, notes: ['The node was restarted just after the import had succeeded.'] };
+      return { previousDump: null, notes: ['The server was restarted just after the import had succeeded.'] };
     const message = `The node was restarted during the import, so nothing was imported. ${database} has its previous contents.`;
-    throw new DomainError('command-failed', message);
+    throw new DomainError('command-failed', message, {
+      forOwner: `The server was restarted during the import, so nothing was imported. ${database} has its previous contents.`,
+    });
   }
 
   /** Returns whether an import or a restore has taken effect. If it has not, it never will. */
@@ -105,6 +107,7 @@ export class DatabaseTransfers {
       throw new DomainError(
         'conflict',
         'This node does not serve the databases at the moment, so it cannot check them.',
+        { forOwner: SERVER_UNAVAILABLE },
       );
     return withSql(service.access(), async (sql) => {
       await assertWriter(sql);
@@ -179,9 +182,12 @@ export class DatabaseTransfers {
     const service = this.findService(order.serviceId);
     const database = service?.wanted?.databases.find(({ name }) => name === order.database);
     if (service === undefined || database === undefined || service.report().state !== 'serving')
-      throw new DomainError('conflict', `This node does not serve the database ${order.database} at the moment.`);
+      throw new DomainError('conflict', `This node does not serve the database ${order.database} at the moment.`, {
+        forOwner: SERVER_UNAVAILABLE,
+      });
     const trouble = service.report().troubles.find(({ id }) => id === database.id);
-    if (trouble !== undefined) throw new DomainError('conflict', trouble.message);
+    if (trouble !== undefined)
+      throw new DomainError('conflict', trouble.message, { forOwner: `The database is not set up. ${ASK_PROVIDER}` });
     await assertClientInstalled();
     return { service, database };
   }

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { PassThrough, type Readable, type Writable } from 'node:stream';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import { missingPackagesOf } from '#libs/host';
 import { withTemporaryAccount } from '../accounts/temporary-accounts.js';
 import { PLAIN_SESSION, readDefaults } from '../checkpoints/stored-programs.js';
@@ -40,7 +40,9 @@ export const addressOptions = (access: SqlAccess): string[] =>
 
 export async function assertClientInstalled(): Promise<void> {
   if ((await missingPackagesOf({ 'mariadb-dump': 'mariadb-client' })).length > 0)
-    throw new DomainError('conflict', 'A package is missing. Install it with: apt install mariadb-client');
+    throw new DomainError('conflict', 'A package is missing. Install it with: apt install mariadb-client', {
+      forOwner: `The server lacks a program for dumps. ${ASK_PROVIDER}`,
+    });
 }
 
 /** Opening each table of a large database takes a while. */

@@ -28,23 +28,34 @@ export async function loadGuarded<T>({ access, guard, clock, signal, prepare, lo
 
   const prepared = await GuardSignals.open(access, guard.id, clock, async (signals) => {
     await signals.give('present');
-    if (!(await signals.waitFor('guarding'))) throw new DomainError('conflict', NOT_GUARDED);
+    if (!(await signals.waitFor('guarding')))
+      throw new DomainError('conflict', NOT_GUARDED, {
+        forOwner: 'Nothing was imported, because the present contents could not be set aside. Try again later.',
+      });
     const result = await prepare();
     await signals.give('ready');
     while (!(await canLogIn())) {
       signal.throwIfAborted();
-      if (!(await isStillGuarded())) throw new DomainError('conflict', NOT_GUARDED);
+      if (!(await isStillGuarded()))
+        throw new DomainError('conflict', NOT_GUARDED, {
+          forOwner: 'Nothing was imported, because the present contents could not be set aside. Try again later.',
+        });
       await clock.sleep(POLL_MS, signal);
     }
     return result;
   });
   await GuardSignals.open(importAccess, guard.id, clock, async (signals) => {
     await signals.give('loading');
-    if (!(await signals.waitForNext('guarding', 'watching', signal))) throw new DomainError('conflict', NOT_GUARDED);
+    if (!(await signals.waitForNext('guarding', 'watching', signal)))
+      throw new DomainError('conflict', NOT_GUARDED, {
+        forOwner: 'Nothing was imported, because the present contents could not be set aside. Try again later.',
+      });
     await load(prepared, importAccess);
     await signals.give('loaded');
     if (!(await signals.waitForNext('guarding', 'accepting', signal)))
-      throw new DomainError('conflict', "The database's node has stopped the import.");
+      throw new DomainError('conflict', "The database's node has stopped the import.", {
+        forOwner: 'The database server has stopped the import.',
+      });
     // The connection may be ended before the answer arrives.
     await signals.give('leaving').catch(() => undefined);
   });

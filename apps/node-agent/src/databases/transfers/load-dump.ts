@@ -1,5 +1,5 @@
 import { Readable } from 'node:stream';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, messageOf, ownerMessageOf } from '#libs/errors';
 import { pipeProgram, type ProcessUser, wrapCommand, errorOutputOf } from '#libs/host';
 import { DefinitionsLostError, RollbackPendingError } from '../checkpoints/checkpoints.js';
 import { readRowEnds } from '../server/row-ends.js';
@@ -49,10 +49,9 @@ export function explainUndoneImport(file: string, cause: unknown): DomainError {
   const exception = lost === '' ? '' : `, but these invalid definitions could not be created again: ${lost}`;
   const outcome =
     cause instanceof RollbackPendingError
-      ? 'The previous contents are kept, and the agent puts them back as soon as it can.'
+      ? 'The previous contents are kept, and are put back as soon as possible.'
       : `The previous contents are unchanged${exception}.`;
-  const message = `The import of ${file} stopped: ${findClientError(cause).replace(/\.$/, '')}. ${outcome}`;
-  return new DomainError('command-failed', message, { cause });
+  return explainStop(file, cause, outcome);
 }
 
 /** For a customer's import that was not guarded, because the manager or the database's node is older than 0.4. */
@@ -63,18 +62,25 @@ export function explainStoppedImport(
   notes: readonly string[] = [],
 ): DomainError {
   const remains = previousDump === null ? '' : ` Its previous contents are in ${previousDump}.`;
-  const message = `The import of ${file} stopped: ${findClientError(cause).replace(/\.$/, '')}. The database may contain a part of the dump.${remains}`;
-  return new DomainError('command-failed', [message, ...notes].join(' '), { cause });
+  return explainStop(file, cause, [`The database may contain a part of the dump.${remains}`, ...notes].join(' '));
+}
+
+function explainStop(file: string, cause: unknown, outcome: string): DomainError {
+  const describe = (why: string): string => `The import of ${file} stopped: ${why.replace(/\.$/, '')}. ${outcome}`;
+  const forOwner = describe(findSqlError(cause) ?? ownerMessageOf(cause));
+  return new DomainError('command-failed', describe(findClientError(cause)), { cause, forOwner });
 }
 
 export function explainUnsaved(cause: unknown): never {
-  const message = `The database was not changed, because its present contents could not be saved first: ${messageOf(cause)}. If a table is damaged, drop it, or restore a backup with the option to discard damaged databases.`;
-  throw new DomainError('command-failed', message, { cause });
+  const describe = (why: string): string =>
+    `The database was not changed, because its present contents could not be saved first${why}. If a table is damaged, drop it, or restore a backup with the option to discard damaged databases.`;
+  throw new DomainError('command-failed', describe(`: ${messageOf(cause)}`), { cause, forOwner: describe('') });
 }
 
 /** The client prints the failed statement before the error. */
-export const findClientError = (error: unknown): string =>
-  /^ERROR .*/m.exec(errorOutputOf(error))?.[0] ?? messageOf(error);
+const findSqlError = (error: unknown): string | undefined => /^ERROR .*/m.exec(errorOutputOf(error))?.[0];
+
+export const findClientError = (error: unknown): string => findSqlError(error) ?? messageOf(error);
 
 export function readDumpTarget(access: SqlAccess, database: string): Promise<DumpTarget> {
   return withSql(access, async (sql) => {

@@ -2,7 +2,7 @@ import { pipeline, type Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { createGzip } from 'node:zlib';
 import { type CommandPayload, databaseSocketPath, NO_MAIL_GROUP, type ServedSite } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, messageOf, SERVER_UNAVAILABLE } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
 import { asSiteUser, type RunAsSite } from '../../shared/site-user.js';
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
@@ -64,13 +64,21 @@ export class SiteDumps {
     const { sites, www, runDirectory, clock } = this.options;
     const { database: name, user, password, file } = order;
     if (Date.parse(order.until) < clock.now().getTime())
-      throw new DomainError('conflict', 'The request reached this node too late, so nothing was done.');
+      throw new DomainError('conflict', 'The request reached this node too late, so nothing was done.', {
+        forOwner: 'The request arrived too late, so nothing was done. Try again.',
+      });
     const site = sites().find((one) => one.user === order.site && one.state === 'active');
-    if (site === undefined) throw new DomainError('conflict', `The site ${order.site} is not active on this node.`);
+    if (site === undefined)
+      throw new DomainError('conflict', `The site ${order.site} is not active on this node.`, {
+        forOwner: SERVER_UNAVAILABLE,
+      });
     await assertClientInstalled();
     const access = { user, password, socketPath: databaseSocketPath(order.serviceId, runDirectory) };
     await withSql(access, (sql) => sql('USE ??', [name])).catch((cause: unknown) => {
-      throw new DomainError('conflict', `${user} cannot open the database ${name}: ${messageOf(cause)}`, { cause });
+      throw new DomainError('conflict', `${user} cannot open the database ${name}: ${messageOf(cause)}`, {
+        cause,
+        forOwner: `${user} cannot open the database ${name}. Check its password, and that it may use this database.`,
+      });
     });
     return withTimeLimit<WrittenDump | ImportResult>(clock, HOUR_MS, 'The transfer', (signal) => {
       const transfer = { access, name, signal, uid: site.uid, directory: `${www}/${site.user}/dumps` };

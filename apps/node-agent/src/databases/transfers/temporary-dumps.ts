@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, rm, statfs } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 
 /** The dumps lie on the disk of the databases, whose writes would all stop if it became full. */
 const USABLE_SHARE = 0.5;
@@ -34,7 +34,9 @@ export async function writeDumpFile(sql: Readable, path: string, { flush = false
     for await (const chunk of chunks) {
       remainingBytes -= chunk.length;
       if (remainingBytes < 0)
-        throw new DomainError('conflict', `The dump needs more than half of the free space in ${dirname(path)}.`);
+        throw new DomainError('conflict', `The dump needs more than half of the free space in ${dirname(path)}.`, {
+          forOwner: `The server has too little free space for the dump. ${ASK_PROVIDER}`,
+        });
       yield chunk;
     }
   }

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { DomainError, SERVER_UNAVAILABLE } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { Clock } from '../../../platform/config/clock.js';
 import { rowsOf } from '../../../platform/database/rows-of.js';
@@ -62,6 +62,7 @@ function nobody(reasons: readonly string[], isAnyBusy: boolean): DomainError {
   if (reasons.length === 0) {
     return new DomainError('conflict', 'The cluster has no director that could try the checks.', {
       hint: 'Add a node with the director role first.',
+      forOwner: SERVER_UNAVAILABLE,
     });
   }
   if (isAnyBusy) {

@@ -1,14 +1,18 @@
 import { type CheckTrial, checkTrialResult, type TrialOutcome, type TrialServer } from '#libs/contracts';
+import { ASK_PROVIDER } from '#libs/errors';
 import type { Command } from '../../../fleet/commands/command.js';
 import type { KnownMachine } from '../../../fleet/machines/machine-directory.js';
 import { isFinished, type Operation } from '../../../records/operations/operation.js';
 import type { CheckTrialView, TriedServerView, TrialState } from './check-trial.dto.js';
+import { wordFor } from '../../../platform/actor/audience.js';
 
 const STATES: Readonly<Record<TrialOutcome, TrialState>> = {
   passes: 'would-pass',
   fails: 'would-fail',
   'not-asked': 'not-asked',
 };
+
+const NO_RESULT = `There is no result. ${ASK_PROVIDER}`;
 
 type Answer = Pick<TriedServerView, 'state' | 'reason' | 'checks'>;
 
@@ -39,7 +43,11 @@ function answersOf(
   operation: Operation,
   { machineName, outcome }: Pick<Command, 'machineName' | 'outcome'>,
 ): (address: string, port: number, index: number) => Answer {
-  const all = (state: TrialState, reason: string) => (): Answer => ({ state, reason, checks: [] });
+  const all = (state: TrialState, reason: string) => (): Answer => ({
+    state,
+    reason: wordFor(reason, state === 'asking' ? 'There is no result yet.' : NO_RESULT),
+    checks: [],
+  });
   if (outcome === null) {
     if (!isFinished(operation.state)) return all('asking', `${machineName} has not answered yet.`);
     return all('not-asked', operation.error?.message ?? `${machineName} did not run the trial.`);
@@ -52,7 +60,11 @@ function answersOf(
   return (address, port, index) => {
     const found = parsed.data.servers[index];
     if (found?.address === address && found.port === port) return answerOf(found);
-    return { state: 'not-asked', reason: `${machineName} reported no result for this server.`, checks: [] };
+    return {
+      state: 'not-asked',
+      reason: wordFor(`${machineName} reported no result for this server.`, NO_RESULT),
+      checks: [],
+    };
   };
 }
 

@@ -1,9 +1,10 @@
 import { type ArgumentsHost, Catch, type ExceptionFilter, HttpException, Logger } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, messageOf, toOwnerError } from '#libs/errors';
 import { refusalOfDatabase } from './database-errors.js';
 import { bodyTooLarge, problemOf } from '#libs/nest-kit';
 import { methodsOf } from '../route-table.js';
+import { wantsOwnerWording } from '../../actor/audience.js';
 
 /** Errors that the framework raises before a handler runs, by HTTP status. */
 const FRAMEWORK_REFUSALS: Record<number, (message: string, request: FastifyRequest) => DomainError> = {
@@ -29,7 +30,11 @@ export class ProblemFilter implements ExceptionFilter {
     const reply = http.getResponse<FastifyReply>();
     const traceId = request.traceId ?? '';
     const refusal = this.refusalOf(thrown, request, reply);
-    const problem = problemOf(refusal, request.url.slice(0, 2000), traceId);
+    const problem = problemOf(
+      wantsOwnerWording(request) ? toOwnerError(refusal) : refusal,
+      request.url.slice(0, 2000),
+      traceId,
+    );
     if (problem.status >= 500) {
       const stack = thrown instanceof Error ? thrown.stack : undefined;
       this.logger.error(`${request.method} ${request.url} [${traceId}]: ${messageOf(thrown)}`, stack);
