@@ -23,8 +23,14 @@ export interface NameCheckContext {
 export type NameCheck =
   /** `allowedIssuers` are those in the name's CAA records, or null if any CA may issue. */
   | { readonly isReady: true; readonly allowedIssuers: readonly string[] | null }
-  /** `isTransient` means that the check itself failed, so the name may well be fine. */
-  | { readonly isReady: false; readonly reason: string; readonly isTransient: boolean };
+  | {
+      readonly isReady: false;
+      readonly reason: string;
+      /** The check itself failed, so the name may well be fine. */
+      readonly isTransient: boolean;
+      /** The name has no address, or its address is that of a proxy or of another service. */
+      readonly isElsewhere?: boolean;
+    };
 
 const FETCH_TIMEOUT_MS = 5000;
 const MAX_ADDRESSES = 16;
@@ -36,6 +42,12 @@ const NO_UNDERSCORES = 'CAs do not issue certificates for names with an undersco
 export const isWildcard = (name: string): boolean => name.startsWith('*.');
 
 const notReady = (reason: string, isTransient = false): NameCheck => ({ isReady: false, reason, isTransient });
+const elsewhere = (reason: string, isTransient = false): NameCheck => ({
+  isReady: false,
+  reason,
+  isTransient,
+  isElsewhere: true,
+});
 
 /**
  * Predicts whether a CA can validate a name, without asking the CA. One bad name fails a whole order, and CAs limit the
@@ -48,7 +60,7 @@ export async function checkName(name: string, context: NameCheckContext): Promis
     const found = await Promise.all([lookUp('A', resolver.resolve4(name)), lookUp('AAAA', resolver.resolve6(name))]);
     const addresses = found.flat().slice(0, MAX_ADDRESSES).map(canonicalAddress);
     if (addresses.length === 0)
-      return notReady(`It has no DNS record. Add one for ${ownAddresses[0] ?? 'the cluster'}.`);
+      return elsewhere(`It has no DNS record. Add one for ${ownAddresses[0] ?? 'the cluster'}.`);
     const proxies = addresses.filter((address) => !ownAddresses.includes(address) && context.isProxy?.(address));
     const faults = await Promise.all([
       ...addresses
@@ -120,11 +132,11 @@ async function checkProxies(
   const answers = await Promise.all(addresses.map((address) => fetchChallenge(name, address, context)));
   const subject = `It points to a trusted proxy (${addresses.join(', ')})`;
   if (answers.every((answer) => answer === null))
-    return notReady(`${subject}, which does not answer on port ${context.port}.`, true);
+    return elsewhere(`${subject}, which does not answer on port ${context.port}.`, true);
   const wrong = answers.find((answer) => answer?.isCorrect === false);
   if (!wrong) return null;
   const advice = 'Let the proxy pass /.well-known/acme-challenge/ to the cluster over plain HTTP.';
-  return notReady(`${subject}, which gives a wrong answer (status ${wrong.status}). ${advice}`, wrong.status >= 500);
+  return elsewhere(`${subject}, which gives a wrong answer (status ${wrong.status}). ${advice}`, wrong.status >= 500);
 }
 
 /** Requests a made-up challenge for `name` at `address`, as a CA would. Returns null if nothing answers. */

@@ -6250,6 +6250,11 @@ export interface components {
              * @example /port
              */
             pointer: string;
+            /**
+             * @description `overlap`: other customers have names in this domain.
+             * @enum {string}
+             */
+            code?: "overlap";
             /** @example must not be greater than 65535 */
             message: string;
             /** @example Choose a port from 1 to 65535. */
@@ -9479,6 +9484,8 @@ export interface components {
             unprovenDomains: string[];
             /** @description The value of the TXT record at `_directorate.DOMAIN` that proves a domain. */
             domainProof: string;
+            /** @description Why the site is not served at one address of its IPv4 and IPv6 pair. Null if it is, or if there is no pair. */
+            addressFault?: string | null;
             php: components["schemas"]["SitePhpStatusView"];
             pageCache: components["schemas"]["PageCacheStatusView"];
             automaticHttps: components["schemas"]["HttpsStatusView"];
@@ -12035,6 +12042,14 @@ export interface components {
             /** @description What the step is waiting for. */
             detail: string;
         };
+        /** @enum {string} */
+        ImportTaskKind: "compare" | "login" | "zones" | "mx-records" | "cron-jobs" | "other";
+        ImportTaskView: {
+            kind: components["schemas"]["ImportTaskKind"];
+            text: string;
+            /** @description The command line that does the task. */
+            command: string | null;
+        };
         ImportCorrection: {
             /** @example shop.example */
             domain: string;
@@ -12121,6 +12136,8 @@ export interface components {
             steps: components["schemas"]["AccountImportStepView"][];
             /** @description What you or the owner must still do. Empty until the import has succeeded. */
             tasks: string[];
+            /** @description The same tasks in parts, for a client that offers its own way to do them. */
+            taskDetails: components["schemas"]["ImportTaskView"][];
             /** @description What the import has changed, withheld or kept. */
             notes: string[];
             choices: components["schemas"]["AccountImportChoices"];

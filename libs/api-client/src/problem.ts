@@ -3,6 +3,7 @@ import { readRemedy, type Remedy } from '#libs/errors';
 /** One validation error of a request, from the RFC 9457 extension `errors`. */
 export interface ProblemFault {
   readonly pointer: string;
+  readonly code?: string | undefined;
   readonly message: string;
   readonly hint: string | undefined;
   readonly remedy?: Remedy | undefined;
@@ -31,6 +32,7 @@ export function problemFrom(status: number, body: unknown): ApiProblem {
   const record = isRecord(body) ? body : {};
   const faults = (Array.isArray(record['errors']) ? record['errors'] : []).filter(isRecord).map((fault) => ({
     pointer: text(fault['pointer']) ?? '',
+    code: text(fault['code']),
     message: text(fault['message']) ?? text(fault['detail']) ?? '',
     hint: text(fault['hint']),
     remedy: readRemedy(fault['remedy']),

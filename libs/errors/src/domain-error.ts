@@ -4,6 +4,8 @@ import type { Remedy } from './remedy.js';
 /** An error in one input field: its location (JSON Pointer, RFC 6901), the problem, and how to fix it. */
 export interface FieldFault {
   readonly pointer: string;
+  /** Identifies a fault that a client treats specially. */
+  readonly code?: 'overlap';
   readonly message: string;
   readonly hint?: string;
   readonly remedy?: Remedy;

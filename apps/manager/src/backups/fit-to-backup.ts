@@ -32,18 +32,29 @@ export async function fitToBackup(
   const needs = (database: string): boolean =>
     input.databases !== undefined ||
     (!isAsRequested && backups.slice(index).some(({ databases }) => databases.includes(database)));
-  const [lacking, skipped]: [string[], string[]] = [[], []];
+  const lacking: { readonly database: string | null; readonly title: string }[] = [];
+  const skipped: typeof lacking = [];
   const fitting = holders.flatMap((holder) => {
-    if (holder.store !== null && !found.hasFiles) (needsFiles ? lacking : skipped).push('the files');
+    if (holder.store !== null && !found.hasFiles)
+      (needsFiles ? lacking : skipped).push({ database: null, title: 'the files' });
     for (const database of holder.databases.filter(({ name }) => !found.databases.includes(name)))
-      (needs(database.name) ? lacking : skipped).push(...nameParts({ store: null, databases: [database] }));
+      (needs(database.name) ? lacking : skipped).push({
+        database: database.name,
+        title: nameParts({ store: null, databases: [database] }).join(),
+      });
     const databases = holder.databases.filter(({ name }) => found.databases.includes(name));
     const store = found.hasFiles ? holder.store : null;
     return store === null && databases.length === 0 ? [] : [{ ...holder, store, databases }];
   });
   if (lacking.length === 0 && (fitting.length > 0 || holders.length === 0))
-    return { holders: fitting, skipped: skipped.map((part) => `Skip ${part}: not in the backup, and left as it is`) };
-  const message = `The backup ${backup} does not have ${[...lacking, ...skipped].join(' and ')}. Nothing was restored.`;
+    return {
+      holders: fitting,
+      skipped: skipped.map(({ database, title }) => ({
+        database,
+        line: `Skip ${title}: not in the backup, and left as it is`,
+      })),
+    };
+  const message = `The backup ${backup} does not have ${[...lacking, ...skipped].map(({ title }) => title).join(' and ')}. Nothing was restored.`;
   throw new DomainError('conflict', message, { hint: 'Choose another backup, or restore only the other parts.' });
 }
 

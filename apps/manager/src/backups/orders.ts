@@ -22,7 +22,7 @@ export interface Order {
   /** The time whose databases return even if they were removed since. Undefined if the request names the databases. */
   readonly databasesAt?: string | undefined;
   /** One line for each part of the site that the backup does not have. */
-  readonly skipped?: readonly string[];
+  readonly skipped?: readonly SkippedPart[];
   readonly isUndo?: boolean;
   /** Whether a grant's daily limit does not apply. */
   readonly isFree?: boolean;
@@ -59,4 +59,10 @@ export function describePlan(order: Order, lines: readonly string[]): MachinePla
   }));
   if (lines.length === 0) return ofNodes;
   return [...ofNodes, { machineId: '', name: 'manager', steps: lines.map((command) => ({ command, reason })) }];
+}
+
+export interface SkippedPart {
+  /** Null for the files. */
+  readonly database: string | null;
+  readonly line: string;
 }

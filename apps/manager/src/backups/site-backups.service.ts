@@ -166,7 +166,10 @@ export class SiteBackups {
   private async prepareCommands(tx: EntityManager, actor: Actor, order: Order): Promise<PreparedOrder> {
     const { site, holders, objects, skipped = [] } = order;
     for (const { node } of holders) await assertNoTransfer(tx, node);
-    const lines = [...skipped, ...(objects === undefined ? [] : await this.formerObjects.restore(tx, actor, objects))];
+    const lines = [
+      ...skipped.map(({ line }) => line),
+      ...(objects === undefined ? [] : await this.formerObjects.restore(tx, actor, objects)),
+    ];
     const start = async (operationId: string): Promise<void> => {
       await this.addCommands(tx, actor, operationId, order);
       if (replacesWebData(order)) await restartPhpAfter(tx, operationId, site.id);

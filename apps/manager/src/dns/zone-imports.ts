@@ -25,12 +25,12 @@ export class ZoneImports {
     actor: Actor,
     siteId: string,
     files: readonly { readonly domain: string; readonly text: string }[],
-  ): Promise<{ readonly changes: Change<unknown>[]; readonly notes: string[] }> {
+  ): Promise<{ readonly changes: Change<unknown>[]; readonly notes: string[]; readonly addedDomains: string[] }> {
     const { reader } = this.transactor;
-    const planned = { changes: [] as Change<unknown>[], notes: [] as string[] };
+    const planned = { changes: [] as Change<unknown>[], notes: [] as string[], addedDomains: [] as string[] };
     if (files.length === 0) return planned;
     if ((await readDnsService(reader)) === undefined)
-      return { changes: [], notes: ['The DNS zones were skipped, because the cluster has no DNS service.'] };
+      return { ...planned, notes: ['The DNS zones were skipped, because the cluster has no DNS service.'] };
     const site = await reader.findOneByOrFail(SiteEntity, { id: siteId });
     const present = await readZonesOfSites(reader, [siteId]);
     for (const { domain, text } of files) {
@@ -47,10 +47,8 @@ export class ZoneImports {
         const { records, remarks } = readSkippingFaults(text, domain);
         const spec = { domain, records };
         planned.changes.push(this.zones.creation(actor, { site: siteId, name, spec }, { dryRun: false }));
-        planned.notes.push(
-          `The zone ${domain} keeps its addresses. Remove its A record for @ when visitors should come here.`,
-          ...remarks.map((remark) => `The zone ${domain}: ${remark}`),
-        );
+        planned.addedDomains.push(domain);
+        planned.notes.push(...remarks.map((remark) => `The zone ${domain}: ${remark}`));
       } catch (error) {
         if (!(error instanceof DnsFault || error instanceof DomainError)) throw error;
         planned.notes.push(`The zone ${domain} was skipped: ${error.message}`);

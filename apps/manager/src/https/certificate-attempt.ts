@@ -37,7 +37,7 @@ interface Offer {
   readonly refusal: string | null;
 }
 
-type Obstacle = Pick<Extract<NameCheck, { isReady: false }>, 'reason' | 'isTransient'>;
+type Obstacle = Pick<Extract<NameCheck, { isReady: false }>, 'reason' | 'isTransient' | 'isElsewhere'>;
 
 /** One attempt to get a certificate that covers all wanted names and is not due for renewal. */
 export class CertificateAttempt {
@@ -217,9 +217,10 @@ export class CertificateAttempt {
 
   private noteWaiting(obstacles: ReadonlyMap<string, Obstacle>): void {
     const since = new Map(this.progress.waiting.map(({ name, sinceMs }) => [name, sinceMs]));
-    const waiting = [...obstacles].map(([name, { reason }]): WaitingName => ({
+    const waiting = [...obstacles].map(([name, { reason, isElsewhere = false }]): WaitingName => ({
       name,
       reason,
+      isElsewhere,
       sinceMs: since.get(name) ?? this.nowMs(),
     }));
     this.update({ waiting });

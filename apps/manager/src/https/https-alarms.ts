@@ -73,7 +73,7 @@ export function serviceHttpsAlarm(
 /** A name that no longer leads to the mail service raises no alarm, because no client meets its certificate. */
 export function mailNameAlarm(record: CertificateRecord, hasAuthority: boolean, nowMs: number): NewAlarm | null {
   const { id: name, progress } = record;
-  const isElsewhere = progress.waiting.some(({ reason }) => /^It (points to|has no DNS record)/.test(reason));
+  const isElsewhere = progress.waiting.some((waiting) => waiting.isElsewhere === true);
   const fault = isElsewhere ? null : findFault(name, record, hasAuthority, nowMs);
   const hint = 'See the reason with "directorate mail domains show".';
   return fault && { code: 'service-https', ...fault, subject: { type: 'service-domain', id: name, name }, hint };

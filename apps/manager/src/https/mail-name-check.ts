@@ -13,5 +13,5 @@ export async function findMisdirection(
   const [other] = (await resolver.resolve4(name).catch(() => [])).filter((address) => !mailAddresses.includes(address));
   if (other === undefined) return null;
   const reason = `It points to ${other}. For mail clients to use it, let it point to ${mailAddresses[0] ?? 'the mail service'}.`;
-  return { isReady: false, reason, isTransient: false };
+  return { isReady: false, reason, isTransient: false, isElsewhere: true };
 }

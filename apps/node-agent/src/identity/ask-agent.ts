@@ -2,6 +2,9 @@ import { type Agent, request } from 'node:https';
 import { nodeServerName } from '#libs/pki';
 import type { Membership } from './identity.js';
 
+/** The other agent was reached, and has refused the request. */
+export class AgentRefused extends Error {}
+
 /** The address of another node's agent, as given in the document. */
 export interface AgentTarget {
   readonly machineId: string;
@@ -54,7 +57,7 @@ export function askAgent(
         response.on('error', reject);
         response.on('end', () => {
           if (response.statusCode === 200) resolve(Buffer.concat(chunks).toString('utf8'));
-          else reject(new Error(`it answered with status ${response.statusCode ?? 0}`));
+          else reject(new AgentRefused(`it answered with status ${response.statusCode ?? 0}`));
         });
       },
     );

@@ -25,6 +25,12 @@ describe(parseGrants.name, () => {
     expect(parse(lines)).toEqual({ users, notes: [] });
   });
 
+  it('has no note about a user whose hash is useless, if its password is known from elsewhere', () => {
+    const grants = [login('sha2', 'useless'), grant('sha2', 'shop\\_wp')].join('\n');
+    expect(parseGrants(grants, '', DATABASES).notes).toHaveLength(1);
+    expect(parseGrants(grants, '', DATABASES, ['sha2'])).toEqual({ users: [], notes: [] });
+  });
+
   it('never lets a user write where it could only read', () => {
     const reading = [login('a'), grant('a', 'shop\\_wp', 'SELECT, SHOW VIEW')];
     expect(parse(reading).users).toMatchObject([{ isReadOnly: true, databases: ['shop_wp'] }]);

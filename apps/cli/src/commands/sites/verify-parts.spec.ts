@@ -38,8 +38,11 @@ describe('sites verify', () => {
   });
 
   it('fails if one address of a pair is not served', async () => {
-    const ofSite = { state: 'degraded', reason: 'Not served at ::1.', addresses: ['127.0.0.1', '::1'] };
-    expect(await verify({}, { ofSite })).toEqual([ofSite.reason, 'These parts of the site do not work: addresses.']);
+    const ofSite = { state: 'degraded', addressFault: 'Not served at ::1.', addresses: ['127.0.0.1', '::1'] };
+    expect(await verify({}, { ofSite })).toEqual([
+      ofSite.addressFault,
+      'These parts of the site do not work: addresses.',
+    ]);
   });
 
   it('fails with the reason of the account that is not served', async () => {

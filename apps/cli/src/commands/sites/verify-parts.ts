@@ -34,9 +34,8 @@ export async function verifyParts(session: Session, site: Site, domain: string):
 }
 
 /** The trial from a director uses only one address family, but the status of the site covers both. */
-function checkPair({ status: { state, reason, addresses = [] } }: { status: Partial<Site['status']> }): Finding[] {
-  const isUnserved = state === 'degraded' && addresses.length > 1 && addresses.some((one) => reason?.includes(one));
-  return isUnserved ? [{ text: reason ?? '', isFault: true }] : [];
+function checkPair({ status: { addressFault } }: Site): Finding[] {
+  return typeof addressFault === 'string' ? [{ text: addressFault, isFault: true }] : [];
 }
 
 async function checkCertificate(site: Site, domain: string): Promise<Finding[]> {

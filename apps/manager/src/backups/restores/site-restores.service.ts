@@ -65,7 +65,9 @@ export class SiteRestores {
     const { revived = [], revival, lines: revivedLines = [] } = former ?? {};
     const { deferred, lines: objectLines = [] } =
       (objects && (await this.formerObjects.defer(tx, actor, objects))) ?? {};
-    const lacking = skipped.filter((line) => !revived.some(({ name }) => line.includes(`the database ${name}:`)));
+    const lacking = skipped
+      .filter(({ database }) => !revived.some(({ name }) => name === database))
+      .map(({ line }) => line);
     const terms = {
       ...this.readTerms(actor, order, revived),
       settings: settings.changes,

@@ -40,6 +40,8 @@ export const isImportedWithTimeLeft = (issued: Issued, nowMs: number): boolean =
 export interface WaitingName {
   readonly name: string;
   readonly reason: string;
+  /** The name does not lead to this service. Absent until the name is checked again after an upgrade from 0.4. */
+  readonly isElsewhere?: boolean;
   readonly sinceMs: number;
 }
 

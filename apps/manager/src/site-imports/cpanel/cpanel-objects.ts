@@ -62,6 +62,10 @@ export class CpanelObjects {
     if (account.cronJobs.length > 0)
       planned.notes.push('Imported cron jobs are disabled. Enable them when the former server no longer runs them.');
     const zones = await this.zones.plan(actor, site, account.zones ?? []);
+    for (const domain of zones.addedDomains)
+      planned.notes.push(
+        `The zone ${domain} keeps its addresses. Remove its A record for @ when visitors should come here.`,
+      );
     return { changes: [...planned.changes, ...zones.changes], notes: [...planned.notes, ...zones.notes] };
   }
 

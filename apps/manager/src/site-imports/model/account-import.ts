@@ -90,6 +90,7 @@ export interface ImportStep {
   readonly waiting?: { readonly since: string; readonly reason: string };
   /** What the owner has to do as a result of this step. */
   readonly tasks?: readonly string[];
+  readonly loginTask?: { readonly text: string; readonly command: string };
   /** What the step has changed or kept, for information. */
   readonly notes?: readonly string[];
 }

@@ -107,7 +107,7 @@ export class DomainClaim {
       if (obstacles.length === 0) continue;
       const names = listDomains(obstacles);
       throw new DomainError('name-taken', `Other customers have names in ${listDomains([{ domain }])}: ${names}.`, {
-        faults: [{ pointer: at(domain), message: `overlaps names of other customers: ${names}` }],
+        faults: [{ pointer: at(domain), code: 'overlap', message: `overlaps names of other customers: ${names}` }],
         hint: RELEASE_HINT,
         forOwner: `${listDomains([{ domain }])} is not available. ${ASK_PROVIDER}`,
       });

@@ -28,6 +28,7 @@ import { AddressPairs } from './address-pairs.js';
 import { readSiteNodeAddresses } from './site-addresses.js';
 import { proofOf } from './public-records.js';
 import { SiteAvailabilities } from './site-availabilities.js';
+import { wordFor } from '../../platform/actor/audience.js';
 
 /** Builds the API views of sites, with the same number of queries for any number of sites. */
 @Injectable()
@@ -157,6 +158,9 @@ export class SiteViews {
           unprovenDomains: domains.filter((domain) => Object.hasOwn(site.unprovenDomains, domain)),
           domainProof: proofOf({ accountId: site.accountId, siteId: id }),
           addresses: book.listPair(virtualIp),
+          addressFault: pairFaults.has(virtualIp)
+            ? wordFor(pairFaults.get(virtualIp) ?? null, 'The site is not served at one of its addresses.')
+            : null,
           publicAddresses: book.listPublished(virtualIp),
           nodes: [...condition.nodes],
           php: { ...phpReports.readStatus(id), restartedAt: site.phpRestartedAt },

@@ -431,6 +431,9 @@ export class SiteStatusView {
   @ApiProperty({ type: [String], example: ['10.0.0.80', '2001:db8::80'] })
   addresses!: string[];
 
+  /** Why the site is not served at one address of its IPv4 and IPv6 pair. Null if it is, or if there is no pair. */
+  addressFault?: string | null;
+
   /** The same addresses as the internet sees them. They belong in the DNS records of the site's domains. */
   @ApiProperty({ type: [String], example: ['203.0.113.80', '2001:db8::80'] })
   publicAddresses!: string[];

@@ -9,7 +9,7 @@ import { embedFile, pipeFiltered, wrapCommand } from '#libs/host';
 import { oneLine } from '../../shared/one-line.js';
 import { asSiteUser, replacePages, statAsSite } from '../../shared/site-user.js';
 import { explainImportError, removeAbandonedImports } from '../files/import-site.js';
-import { needsAction, protectPages } from '../files/protect-pages.js';
+import { protectPages } from '../files/protect-pages.js';
 import { type Entry, openDirectory } from '../files/source-files.js';
 import { isRealDirectory, resolveInHome } from './reading/real-files.js';
 import { missingCopy, type Staging } from './staging.js';
@@ -51,7 +51,7 @@ export async function copySiteFiles(
     const found = await adaptHome(copy, site, order);
     const pages = { files: openDirectory(staging.home), parentFiles: await listParentFiles(staging.home, order.root) };
     const protection = await protectPages(site.uid, `${copy}/${order.root}`, pages, order.usesApache);
-    for (const warning of protection) found[needsAction(warning) ? 'tasks' : 'notes'].push(warning);
+    for (const { text, needsAction } of protection) found[needsAction ? 'tasks' : 'notes'].push(text);
     return found;
   } catch (error) {
     await removeSiteCopy(site, order.importId).catch(() => undefined);

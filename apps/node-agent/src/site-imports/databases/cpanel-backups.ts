@@ -98,8 +98,9 @@ export class CpanelBackups {
   async importDatabases(
     { source, serviceId, databases }: CommandPayload<'cpanel.import'>,
     onProgress: (percent: number, line: string) => void,
-  ): Promise<void> {
+  ): Promise<{ notes: string[] }> {
     const { files, dumps } = await this.open(source);
+    const notes: string[] = [];
     await withDumpDirectory(this.databasesDir, async (directory) => {
       const paths = new Map<string, string>();
       for (const database of databases) {
@@ -109,9 +110,13 @@ export class CpanelBackups {
         await this.transfers.waitUntilCreated({ serviceId, database });
         paths.set(database, path);
       }
-      for (const [name, result] of await this.transfers.replace(serviceId, paths))
-        onProgress(100, describeImport(name, 'imported', result));
+      for (const [name, result] of await this.transfers.replace(serviceId, paths)) {
+        const line = describeImport(name, 'imported', result);
+        onProgress(100, line);
+        if (result.previousDump !== null || result.notes.length > 0) notes.push(line);
+      }
     });
+    return { notes };
   }
 
   private async open(source: string): Promise<Backup> {

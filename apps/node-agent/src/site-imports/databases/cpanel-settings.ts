@@ -13,8 +13,9 @@ export function readCpanelSettings(
   { grants, authJson, crontab }: SettingsTexts,
   databases: readonly string[],
   moved: MovedPages,
+  usersWithKnownPassword: readonly string[] = [],
 ): Pick<CpanelAccount, 'users' | 'cronJobs' | 'notes'> {
-  const { users, notes } = parseGrants(grants, authJson, databases);
+  const { users, notes } = parseGrants(grants, authJson, databases, usersWithKnownPassword);
   const cron = parseCrontab(crontab, moved);
   return {
     users: users.slice(0, CPANEL_OBJECTS_MAX + 1),

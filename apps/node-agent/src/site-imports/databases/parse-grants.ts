@@ -21,6 +21,7 @@ export function parseGrants(
   grants: string,
   authJson: string,
   databases: readonly string[],
+  usersWithKnownPassword: readonly string[] = [],
 ): Pick<CpanelAccount, 'users' | 'notes'> {
   const result: Pick<CpanelAccount, 'users' | 'notes'> = { users: [], notes: [] };
   const known = parseLogins(authJson);
@@ -35,6 +36,7 @@ export function parseGrants(
     const passwordHash = [hash ?? '', stored, Buffer.from(stored, 'hex').toString()].find((one) =>
       PASSWORD_HASH.test(one),
     );
+    if (passwordHash === undefined && usersWithKnownPassword.includes(name)) continue;
     if (!sqlName.safeParse(name).success)
       result.notes.push(`The database user ${name} was skipped, because this name is not allowed.`);
     else if (passwordHash === undefined) {

@@ -70,7 +70,10 @@ export async function importSite(wanted: SiteImport): Promise<ImportedFiles> {
       onEntry?.(done, files),
     );
     if (entries === 0) throw new DomainError('invalid-input', `There is nothing in ${chosen || source}.`);
-    const warnings = [...(await openModes(asUser, fresh)), ...(await protectPages(site.uid, fresh, pages))];
+    const warnings = [
+      ...(await openModes(asUser, fresh)),
+      ...(await protectPages(site.uid, fresh, pages)).map(({ text }) => text),
+    ];
     if (invalidNames.length > 0) warnings.push(oneLine(`${KEPT_NAMES} ${invalidNames.join(', ')}`, 500));
     await wanted.prepare?.(fresh);
     await replacePages(asUser, home, fresh, former);

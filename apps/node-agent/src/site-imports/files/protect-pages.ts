@@ -21,9 +21,14 @@ const USUAL_EXPLANATIONS: Readonly<Record<HtaccessNote['effect'], string | null>
   ignored: null,
 };
 
-const CLOSED_SITE = 'The site is closed, because a file that protected it cannot be read.';
-const LOST_REWRITES = 'Rewrite rules that deny access were not copied.';
-const BROKEN_XML = 'These files then fail until they print their <?xml line with echo:';
+export interface PageWarning {
+  readonly text: string;
+  /** Something stays broken or open until the owner acts. */
+  readonly needsAction: boolean;
+}
+
+const note = (text: string): PageWarning => ({ text: oneLine(text, WARNING_LENGTH), needsAction: false });
+const task = (text: string): PageWarning => ({ ...note(text), needsAction: true });
 
 type ParentFiles = Pick<ChosenPages, 'files' | 'parentFiles'>;
 
@@ -38,14 +43,13 @@ export async function protectPages(
   directory: string,
   pages: ParentFiles,
   usesApache = false,
-): Promise<string[]> {
+): Promise<PageWarning[]> {
   const asUser = asSiteUser(uid);
-  const warnings = [
+  return [
     ...(await inheritFromParents(asUser, directory, pages)),
     ...(await scanFiles(asUser, directory)),
-    ...(await checkHtaccessFiles(uid, directory, usesApache)),
+    ...(await checkHtaccessFiles(uid, directory, usesApache)).map(note),
   ];
-  return warnings.map((warning) => oneLine(warning, WARNING_LENGTH));
 }
 
 /** Lets nginx read the unpacked files, except those that were private by their mode. Returns a warning about those. */
@@ -55,15 +59,11 @@ export async function openModes(asUser: RunAsSite, directory: string): Promise<s
   return names.length === 0 ? [] : [oneLine(warning, WARNING_LENGTH)];
 }
 
-/** Whether a warning of `protectPages` is about something that stays broken or open until the owner acts. */
-export const needsAction = (warning: string): boolean =>
-  [CLOSED_SITE, LOST_REWRITES, BROKEN_XML].some((start) => warning.startsWith(start));
-
 async function inheritFromParents(
   asUser: RunAsSite,
   directory: string,
   { files, parentFiles }: ParentFiles,
-): Promise<string[]> {
+): Promise<PageWarning[]> {
   if (parentFiles.length === 0) return [];
   const texts = await readTexts(
     files,
@@ -100,16 +100,27 @@ async function inheritFromParents(
     ];
     await prepend(asUser, `${directory}/.htaccess`, block);
   }
-  if (isClosed) return [`${CLOSED_SITE} Edit the start of .htaccess, and compare ${names}.`];
+  if (isClosed)
+    return [
+      task(
+        `The site is closed, because a file that protected it cannot be read. Edit the start of .htaccess, and compare ${names}.`,
+      ),
+    ];
   return [
     ...(lines.length > 0
-      ? [`The access rules of these files applied to the site, and were copied to the start of its .htaccess: ${names}`]
+      ? [
+          note(
+            `The access rules of these files applied to the site, and were copied to the start of its .htaccess: ${names}`,
+          ),
+        ]
       : []),
-    ...(hasLostRewrites ? [`${LOST_REWRITES} Check whether the site needs those of ${names}.`] : []),
+    ...(hasLostRewrites
+      ? [task(`Rewrite rules that deny access were not copied. Check whether the site needs those of ${names}.`)]
+      : []),
   ];
 }
 
-async function scanFiles(asUser: RunAsSite, directory: string): Promise<string[]> {
+async function scanFiles(asUser: RunAsSite, directory: string): Promise<PageWarning[]> {
   const found = (await readOutput(asUser, '/usr/bin/perl', ['-e', SCAN_PAGES_SCRIPT, directory, PRIVATE_FILE])).split(
     '\0',
   );
@@ -117,7 +128,9 @@ async function scanFiles(asUser: RunAsSite, directory: string): Promise<string[]
     found.flatMap((line) => (line.startsWith(`${kind} `) ? [line.slice(kind.length + 1)] : [])).join(', ');
   const [withheld, short, xml] = [namesOf('private'), namesOf('short'), namesOf('xml')];
   const warnings =
-    withheld === '' ? [] : [`Visitors get 403 for logs, databases and scripts that cannot run, such as ${withheld}`];
+    withheld === ''
+      ? []
+      : [note(`Visitors get 403 for logs, databases and scripts that cannot run, such as ${withheld}`)];
   if (short === '' && xml === '') return warnings;
   // If the files need both values, an error is better than published code.
   const setting = `short_open_tag = ${short === '' ? 'Off' : 'On'}`;
@@ -125,8 +138,9 @@ async function scanFiles(asUser: RunAsSite, directory: string): Promise<string[]
   const roots = await readOutput(asUser, '/usr/bin/perl', ['-le', 'print for grep { -f } @ARGV', ...subdirectories]);
   for (const index of [`${directory}/index.php`, ...subdirectories.filter((path) => roots.includes(`${path}\n`))])
     await prepend(asUser, index.replace(/index\.php$/, '.user.ini'), [setting]);
-  warnings.push(`${setting} was added to .user.ini, because of ${short || xml}`);
-  if (short !== '' && xml !== '') warnings.push(`${BROKEN_XML} ${xml}`);
+  warnings.push(note(`${setting} was added to .user.ini, because of ${short || xml}`));
+  if (short !== '' && xml !== '')
+    warnings.push(task(`These files then fail until they print their <?xml line with echo: ${xml}`));
   return warnings;
 }
 
@@ -136,7 +150,7 @@ async function checkHtaccessFiles(uid: number, directory: string, usesApache: bo
   const warnings = notes.flatMap(({ file, line, effect, explanation = USUAL_EXPLANATIONS[effect] }) =>
     explanation === null ? [] : [`${file}:${line}: ${explanation}`],
   );
-  const more = `Lines of .htaccess files that ${usesApache ? 'Apache' : 'nginx'} does not apply: ${noteCount}. "directorate sites htaccess" lists them.`;
+  const more = `Lines of .htaccess files that ${usesApache ? 'Apache' : 'nginx'} does not apply: ${noteCount}. The site's .htaccess check lists them ("sites htaccess", or its PHP tab).`;
   return noteCount === 0 ? [] : [...warnings.slice(0, SHOWN_NOTES), more];
 }
 

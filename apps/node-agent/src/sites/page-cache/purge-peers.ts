@@ -1,7 +1,7 @@
 import { Agent } from 'node:https';
 import { PAGE_PURGES_PATH, type PagePurge, pagePurgesAnswer, type PurgePeer } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { askAgent } from '../../identity/ask-agent.js';
+import { AgentRefused, askAgent } from '../../identity/ask-agent.js';
 import type { Membership } from '../../identity/identity.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
@@ -59,13 +59,12 @@ export class PurgePeers {
         onPurges(answer.purges);
         [cursor, failures] = [answer.cursor, 0];
       } catch (error) {
-        const message = messageOf(error);
         failures += 1;
         // The address that has worked gets a second attempt, because the peer's agent may only be restarting.
         if (failures > 1) addressIndex += 1;
         if (failures === 2 * addresses.length)
-          log.warn('cannot learn of the purges on another app server', { machineId, error: message });
-        await clock.sleep(message.includes('answered with status') ? RETRY_AFTER_REFUSAL_MS : RETRY_MS, end);
+          log.warn('cannot learn of the purges on another app server', { machineId, error: messageOf(error) });
+        await clock.sleep(error instanceof AgentRefused ? RETRY_AFTER_REFUSAL_MS : RETRY_MS, end);
       }
     }
   }

@@ -48,8 +48,7 @@ export function OrderDialog({ onClose }: { onClose: () => void }): ReactElement 
       insist={{
         codes: ['name-taken'],
         text: t.takeOver,
-        only: ({ faults }) =>
-          faults.some(({ pointer, message }) => pointer === '/domain' && message.startsWith('overlaps')),
+        only: ({ faults }) => faults.some(({ pointer, code }) => pointer === '/domain' && code === 'overlap'),
       }}
       staysOpen
       onDone={({ operation, changed }) => {

@@ -93,7 +93,6 @@ export const accountImports = {
     tasks: 'Still to do',
     compareSite: (site: string) => `Compare ${site}`,
     toLogins: (account: string) => `Logins of ${account}`,
-    withoutCommand: (text: string) => text.replace('"directorate sites htaccess"', 'The PHP tab of the site'),
     notes: 'Notes',
   },
 } as const;

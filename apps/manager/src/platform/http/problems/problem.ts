@@ -11,6 +11,9 @@ export class ProblemFault {
   @ApiProperty({ example: '/port', description: 'JSON Pointer into the body, or `/query/<name>`.' })
   pointer!: string;
 
+  @ApiPropertyOptional({ enum: ['overlap'], description: '`overlap`: other customers have names in this domain.' })
+  code?: 'overlap';
+
   @ApiProperty({ example: 'must not be greater than 65535' })
   message!: string;
 

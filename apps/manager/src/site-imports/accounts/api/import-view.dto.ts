@@ -121,6 +121,18 @@ export class AccountImportStepView {
   operationId!: string | null;
 }
 
+const TASK_KINDS = ['compare', 'login', 'zones', 'mx-records', 'cron-jobs', 'other'] as const;
+
+export class ImportTaskView {
+  @ApiProperty({ enum: TASK_KINDS, enumName: 'ImportTaskKind' })
+  kind!: (typeof TASK_KINDS)[number];
+
+  text!: string;
+
+  /** The command line that does the task. */
+  command!: string | null;
+}
+
 export class AccountImportFailureView {
   message!: string;
 
@@ -186,6 +198,10 @@ export class AccountImportView extends AccountImportSummaryView {
   /** What you or the owner must still do. Empty until the import has succeeded. */
   @ApiProperty(TEXTS)
   tasks!: string[];
+
+  /** The same tasks in parts, for a client that offers its own way to do them. */
+  @ApiProperty({ type: [ImportTaskView] })
+  taskDetails!: ImportTaskView[];
 
   /** What the import has changed, withheld or kept. */
   @ApiProperty(TEXTS)

@@ -55,14 +55,16 @@ export class ImportViews {
     const steps = [reading, ...(run?.steps ?? [])];
     const current = steps.find(({ isDone }) => isDone !== true);
     const isActive = state === 'reading' || state === 'running';
+    const taskDetails =
+      state === 'succeeded' && run !== null ? listFinalTasks(entity, run, await this.readAddresses(run.plan)) : [];
     return Object.assign(toSummary(entity), {
       choices: choices as AccountImportView['choices'],
       plan: plan === undefined ? null : toPlanView(plan, entity, proposal?.replacedSites ?? []),
       steps: steps
         .filter((step) => step === current || isShown(step))
         .map((step) => toStepView(step, step === current ? (isActive ? 'running' : 'stopped') : 'pending')),
-      tasks:
-        state === 'succeeded' && run !== null ? listFinalTasks(entity, run, await this.readAddresses(run.plan)) : [],
+      tasks: taskDetails.map(({ text, command }) => (command === null ? text : `${text}: ${command}`)),
+      taskDetails,
       notes: steps.flatMap(({ notes = [] }) => notes),
     });
   }

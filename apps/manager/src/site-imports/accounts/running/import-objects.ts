@@ -98,10 +98,11 @@ export class ImportObjects {
     const command = `directorate accounts save-login ${account.name}`;
     try {
       await this.changes.store(await this.logins.saving(actor, account.id, { name: account.name }, false));
-      return { tasks: [`Give the owner a password for the panel: ${command} ${account.name}`] };
+      return { loginTask: { text: 'Give the owner a password for the panel', command: `${command} ${account.name}` } };
     } catch (error) {
       if (!(error instanceof DomainError)) throw error;
-      return { tasks: [`The owner has no login for the panel. ${error.message} Choose another name: ${command} NAME`] };
+      const text = `The owner has no login for the panel. ${error.message} Choose another name`;
+      return { loginTask: { text, command: `${command} NAME` } };
     }
   }
 
@@ -149,7 +150,7 @@ export class ImportObjects {
       const files = (secrets.zones ?? []).filter(({ domain }) => planned.zones.includes(domain) && !hasZone(domain));
       const { changes, notes } = await this.zones.plan(actor, site.id, files);
       await this.apply(run, site, changes);
-      tasks.push(...notes.filter((note) => !note.includes('keeps its addresses')));
+      tasks.push(...notes);
     });
     const { certificate, passwordHash: password } = secrets;
     if (certificate !== null) await attempt('The certificate', () => this.certificates.adopt(site, certificate));

@@ -17,7 +17,7 @@ export interface ImportRun extends Omit<ImportDetails, 'survey'> {
 }
 
 /** What beginning a step has achieved. Without an operation, the step is done. */
-export interface Begun extends Pick<ImportStep, 'operationId' | 'tasks' | 'notes'> {
+export interface Begun extends Pick<ImportStep, 'operationId' | 'tasks' | 'loginTask' | 'notes'> {
   /** A node that now has a part of the account. */
   readonly receiverId?: string;
 }

@@ -1,10 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { accountFilesResult, stagedNameOf } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
+import { z } from 'zod';
 import type { Command } from '../../../fleet/commands/command.js';
 import { Reports } from '../../../fleet/node-reports/reports.js';
 import { Transactor } from '../../../platform/database/transactor.js';
-import type { Operation } from '../../../records/operations/operation.js';
 import { SiteViews } from '../../../sites/core/site-views.js';
 import { SiteEntity } from '../../../sites/model/site.entity.js';
 import { MailImports } from '../../mail/mail-imports.service.js';
@@ -89,21 +89,15 @@ export class ImportSteps {
   }
 }
 
-/** Reads what the owner should know from the finished operation of a step. `command` did its work on a node. */
-export function summarizeStep(
-  { goal }: ImportStep,
-  { log }: Operation,
-  command: Command | undefined,
-): Pick<ImportStep, 'tasks' | 'notes'> {
+/** Reads what the owner should know from the command that did the work of a step. */
+export function summarizeStep({ goal }: ImportStep, command: Command | undefined): Pick<ImportStep, 'tasks' | 'notes'> {
   const result = command?.outcome?.result;
-  const lines = log.map(({ line }) => line);
   const ofSite = (text: string): string => `${'site' in goal ? goal.site : ''}: ${text}`;
   if (goal.kind === 'copy') {
     const { tasks, notes } = accountFilesResult.parse(result);
     return { tasks: tasks.map(ofSite), notes: notes.map(ofSite) };
   }
-  if (goal.kind === 'databases')
-    return { notes: lines.flatMap((line) => /^\S+: 100 % (The database \S+ was imported\. .*)/.exec(line)?.[1] ?? []) };
+  if (goal.kind === 'databases') return z.object({ notes: z.array(z.string()) }).safeParse(result).data ?? {};
   const former: unknown = goal.kind === 'publish' ? Reflect.get(Object(result), 'former') : null;
   return typeof former === 'string' ? { notes: [ofSite(`The previous files were kept in ${former}.`)] } : {};
 }

@@ -130,7 +130,7 @@ export class ImportWatch extends BackgroundLoop implements OnModuleInit {
       );
     }
     if (step.goal.kind !== 'read')
-      return { step: { ...step, ...summarizeStep(step, operation, command), isDone: true } };
+      return { step: { ...step, ...summarizeStep(step, command), isDone: true } };
     const survey = accountSurvey.safeParse(command?.outcome?.result);
     if (!survey.success)
       throw new DomainError(

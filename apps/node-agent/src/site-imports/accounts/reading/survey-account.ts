@@ -92,11 +92,10 @@ export async function surveyAccount(
     { grants: texts.get('mysql.sql') ?? '', authJson: texts.get('mysql.sql-auth.json') ?? '', crontab },
     names,
     { home: owner.homes[0] ?? '', root: '', pages: '' },
+    addUsersOfApplications([], account.applications, names).map(({ name }) => name),
   );
   const users = addUsersOfApplications(settings.users, account.applications, names);
-  const isSolved = (note: string): boolean =>
-    users.some(({ name }) => note.startsWith(`The database user ${name} was skipped`));
-  notes.push(...settings.notes.filter((note) => !isSolved(note)), ...(await listLostFeatures(staging, account)));
+  notes.push(...settings.notes, ...(await listLostFeatures(staging, account)));
   const domains = hosts.flatMap((host) => host.domains);
   const survey: AccountSurvey = {
     ...source,

@@ -32,7 +32,7 @@ function Progress({ present }: { present: AccountImport }): ReactElement {
         />
       )}
       {tasks.length > 0 && <FinalTasks present={present} />}
-      <Remarks variant="info" title={t.notes} lines={[...new Set(notes)].map(t.withoutCommand)} />
+      <Remarks variant="info" title={t.notes} lines={[...new Set(notes)]} />
       <section aria-label={t.steps}>
         <Title headingLevel="h2">{t.steps}</Title>
         <ol className="consequences">

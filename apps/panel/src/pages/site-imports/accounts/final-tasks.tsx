@@ -16,17 +16,15 @@ type Planned = NonNullable<AccountImport['plan']>['sites'][number];
 
 const t = texts.accountImports;
 
-/** The API gives the tasks as sentences for the command line. These patterns find those that the panel can do. */
-const COMPARE = /: directorate sites compare .*/;
-const LOGIN = /: directorate accounts save-login .*/;
+/** The tasks that are done on a tab of each site that they concern. */
 const ON_TABS = [
-  [/^The zones of /, 'domains', ({ zones }: Planned) => zones.length > 0],
-  [/^Point the MX records /, 'mail', ({ mail }: Planned) => mail.length > 0],
-  [/^Enable the cron jobs /, 'cron', ({ cronJobs }: Planned) => cronJobs > 0],
+  ['zones', 'domains', ({ zones }: Planned) => zones.length > 0],
+  ['mx-records', 'mail', ({ mail }: Planned) => mail.length > 0],
+  ['cron-jobs', 'cron', ({ cronJobs }: Planned) => cronJobs > 0],
 ] as const;
 
 /** What is left to do after an import, with links to the places where it is done. */
-export function FinalTasks({ present: { tasks, plan } }: { present: AccountImport }): ReactElement {
+export function FinalTasks({ present: { taskDetails, plan } }: { present: AccountImport }): ReactElement {
   const [compared, setCompared] = useState<Site | null>(null);
   const allSites = useQuery({ ...sitesQuery(), refetchInterval: false }).data?.items ?? [];
   const q = plan?.account ?? '';
@@ -37,20 +35,20 @@ export function FinalTasks({ present: { tasks, plan } }: { present: AccountImpor
   }).data?.items.find(({ name }) => name === q);
   const findSites = (fits: (planned: Planned) => boolean): Site[] =>
     allSites.filter(({ name }) => plan?.sites.some((planned) => planned.name === name && fits(planned)));
-  const renderLinks = (task: string): ReactNode => {
-    if (COMPARE.test(task))
+  const renderLinks = (kind: Schemas['ImportTaskKind']): ReactNode => {
+    if (kind === 'compare')
       return findSites(() => true).map((site) => (
         <ActionButton key={site.id} scope="sites:write" variant="link" isInline onClick={() => setCompared(site)}>
           {t.compareSite(site.title)}
         </ActionButton>
       ));
-    if (LOGIN.test(task) && account !== undefined)
+    if (kind === 'login' && account !== undefined)
       return (
         <Link to="/accounts/$accountId" params={{ accountId: account.id }}>
           {t.toLogins(account.name)}
         </Link>
       );
-    return ON_TABS.filter(([pattern]) => pattern.test(task)).flatMap(([, tab, fits]) =>
+    return ON_TABS.filter(([onTab]) => onTab === kind).flatMap(([, tab, fits]) =>
       findSites(fits).map(({ id, title }) => (
         <Link key={id} to="/sites/$siteId/$tab" params={{ siteId: id, tab }}>
           {title} › {texts.sitePage.tabs[tab]}
@@ -62,10 +60,10 @@ export function FinalTasks({ present: { tasks, plan } }: { present: AccountImpor
     <section aria-label={t.tasks}>
       <Title headingLevel="h2">{t.tasks}</Title>
       <ol className="consequences">
-        {tasks.map((task) => (
-          <li key={task}>
-            {t.withoutCommand(task.replace(COMPARE, '.').replace(LOGIN, '.'))}
-            <div className="links">{renderLinks(task)}</div>
+        {taskDetails.map(({ kind, text, command }) => (
+          <li key={text}>
+            {command === null ? text : `${text}.`}
+            <div className="links">{renderLinks(kind)}</div>
           </li>
         ))}
       </ol>
