@@ -129,8 +129,7 @@ export class ImportWatch extends BackgroundLoop implements OnModuleInit {
         step.goal.kind === 'read' ? message : `${command.machineName}: ${message}`,
       );
     }
-    if (step.goal.kind !== 'read')
-      return { step: { ...step, ...summarizeStep(step, command), isDone: true } };
+    if (step.goal.kind !== 'read') return { step: { ...step, ...summarizeStep(step, command), isDone: true } };
     const survey = accountSurvey.safeParse(command?.outcome?.result);
     if (!survey.success)
       throw new DomainError(
