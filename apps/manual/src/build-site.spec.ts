@@ -101,6 +101,7 @@ describe('the search', () => {
 
   it.each([
     ['restore a site', 'backup.html#restoring-a-site'],
+    ['How do I remove a node?', 'nodes.html#remove-a-node'],
     ['dnssec', 'dns.html#dnssec'],
     ['DNSS', 'dns.html#dnssec'],
     ['502', 'troubleshooting.html#visitors-get-502'],

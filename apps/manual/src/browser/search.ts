@@ -31,6 +31,8 @@ export interface Results {
 }
 
 const WORD = /[\p{L}\p{N}]+/gu;
+/** People type these words in questions, but the section with the answer need not have them. */
+const FILLER = /^(a|an|the|my|i|to|of|in|is|do|does|can|how|what|why)$/i;
 const HITS_MAX = 30;
 const EXCERPT_LENGTH = 220;
 const EXCERPT_LEAD = 50;
@@ -49,6 +51,7 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
   return (query) => {
     const phrase = query.trim().replaceAll(/\s+/g, ' ').toLowerCase();
     const options: SearchOptions = {
+      tokenize: splitQuery,
       boost: { heading: 4, page: 1.5 },
       // The last word may not be finished yet.
       prefix: (_term, place, terms) => place === terms.length - 1,
@@ -64,6 +67,12 @@ export function createSearch(entries: readonly SearchEntry[]): (query: string) =
     });
     return { total: found.length, isExact: exact.length > 0, hits };
   };
+}
+
+function splitQuery(query: string): string[] {
+  const words = query.match(WORD) ?? [];
+  const keywords = words.filter((word) => !FILLER.test(word));
+  return keywords.length > 0 ? keywords : words;
 }
 
 /** Cuts out the text around the phrase, or else around the first word with one of the stems. */
