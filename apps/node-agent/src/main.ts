@@ -52,7 +52,8 @@ const USAGE = `directorate-agent ${VERSION}: the node agent of a Directorate clu
   directorate-agent prepare-shutdown    drain this server and hand its work over; systemd runs this at shutdown
 
 Settings come from the environment: DIRECTORATE_AGENT_DIR, _ADDRESSES, _PORT, _PAGE_PORT, _DEVICE, _ROLES,
-_SERVICES_DIR, _HOSTED_DATA, _SOCKET, _BACKUP_TO and others in docs/backup.md, and DIRECTORATE_LOG_LEVEL.
+_SERVICES_DIR, _HOSTED_DATA, _SOCKET, _BACKUP_TO and DIRECTORATE_LOG_LEVEL. The page "Configuration" of the manual
+has more; the manager serves it at /manual/.
 `;
 
 /** How many positional arguments each command accepts. Commands that are not listed accept none. */

@@ -40,7 +40,7 @@ export async function writeSettings(
   const file = settingsFileOf(site);
   const former = await readIfThere(file);
   const text = changeSettings(
-    former ?? '# Settings of the manager; docs/configuration.md lists them all.\n',
+    former ?? '# Settings of the manager; the page "Configuration" of the manual lists them all.\n',
     Object.fromEntries(settings),
   );
   const isChanged = text !== former;
