@@ -2,7 +2,7 @@ import { ApiProblem } from '#libs/api-client';
 import { DomainError } from '#libs/errors';
 import { DocumentsRefused } from './apply/faults.js';
 
-/** The exit statuses of `directorate`. `docs/cli.md` has the same table. */
+/** The exit statuses of `directorate`. */
 export const EXIT = {
   done: 0,
   /** The API rejected the request for a reason that has no status of its own. */
@@ -24,7 +24,7 @@ export const EXIT = {
   differs: 9,
 } as const;
 
-/** The descriptions for the help and the manual page. */
+/** The descriptions for the help, the man page and docs/cli.md. */
 export const EXIT_MEANINGS: readonly (readonly [number, string])[] = [
   [EXIT.done, 'Success, or nothing needed to change.'],
   [EXIT.refused, 'The request was rejected for another reason, or a check failed.'],

@@ -32,40 +32,102 @@ const networkList = z.string().transform((text, context) => {
   return networks;
 });
 
-const managerFields = z.object({
-  DIRECTORATE_STATE_DIR: z.string().min(1).default('/var/lib/directorate'),
-  DATABASE_URL: parsed(parseDatabaseUrl),
-  REDIS_URL: parsed(parseRedisUrl),
-  DIRECTORATE_HTTP_SOCKET: z.string().max(107).optional(),
-  DIRECTORATE_HTTP_PORT: port.default(0),
-  DIRECTORATE_API_PORT: port.default(7443),
-  DIRECTORATE_API_ADDRESS: z.string().default('::'),
-  DIRECTORATE_REDIS_TLS_PORT: port.default(7379),
-  DIRECTORATE_JOURNAL_PORT: port.default(7444),
-  DIRECTORATE_MANAGER_ADDRESSES: addressList.optional(),
-  DIRECTORATE_PANEL_DIR: z.string().min(1).optional(),
+/** The descriptions are the rows of the table in docs/configuration.md. */
+export const managerFields = z.object({
+  DIRECTORATE_STATE_DIR: z
+    .string()
+    .min(1)
+    .default('/var/lib/directorate')
+    .describe('Directory for certificates and keys. Keep it private'),
+  DATABASE_URL: parsed(parseDatabaseUrl).describe('`postgres://user:password@host/db`'),
+  REDIS_URL: parsed(parseRedisUrl).describe('`redis://user:password@host:port`, or a Unix socket'),
+  DIRECTORATE_HTTP_SOCKET: z.string().max(107).optional().describe('Plain HTTP on a Unix socket'),
+  DIRECTORATE_HTTP_PORT: port.default(0).describe('Plain HTTP on 127.0.0.1, for a reverse proxy. 0 disables it'),
+  DIRECTORATE_API_PORT: port.default(7443).describe('HTTPS port of the panel and the API. 0 disables it'),
+  DIRECTORATE_API_ADDRESS: z.string().default('::').describe('Address on which the panel and the API listen'),
+  DIRECTORATE_REDIS_TLS_PORT: port.default(7379).describe('TLS port at which agents reach Redis'),
+  DIRECTORATE_JOURNAL_PORT: port.default(7444).describe('Port at which SMS gateways reach the message journal'),
+  DIRECTORATE_MANAGER_ADDRESSES: addressList.optional().meta({
+    description: 'Addresses at which agents reach the manager, comma-separated',
+    ifUnset: "the addresses of the host's interfaces",
+  }),
+  DIRECTORATE_PANEL_DIR: z
+    .string()
+    .min(1)
+    .optional()
+    .meta({ description: 'Directory of the built panel', ifUnset: 'the panel that was built with the manager' }),
   DIRECTORATE_GUIDE_PATH: z
     .string()
     .regex(/^(\/[\w-]+)+\/?$/, 'is not a path such as /guide/')
-    .optional(),
-  DIRECTORATE_PACKAGES_DIR: z.string().min(1).default('/var/cache/directorate'),
-  DIRECTORATE_LOG_LEVEL: z.enum(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent']).default('info'),
-  DIRECTORATE_SESSION_IDLE_MINUTES: z.coerce.number().int().min(1).max(1440).default(60),
-  DIRECTORATE_SESSION_HOURS: z.coerce.number().int().min(1).max(720).default(12),
-  DIRECTORATE_METRICS_ON_LOOPBACK: yesOrNo.default(false),
-  DIRECTORATE_METRICS_MAX_SERVERS: z.coerce.number().int().min(0).default(10_000),
-  DIRECTORATE_WEBHOOK_NETWORKS: networkList.default([]),
+    .optional()
+    .describe('Link to the demo guide. Only the demo sets it'),
+  DIRECTORATE_PACKAGES_DIR: z
+    .string()
+    .min(1)
+    .default('/var/cache/directorate')
+    .describe('Packages that the manager offers to new nodes'),
+  DIRECTORATE_LOG_LEVEL: z
+    .enum(['trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'])
+    .default('info')
+    .describe('`trace`, `debug`, `info`, `warn`, `error`, `fatal` or `silent`'),
+  DIRECTORATE_SESSION_IDLE_MINUTES: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(1440)
+    .default(60)
+    .describe('Idle time after which a session ends'),
+  DIRECTORATE_SESSION_HOURS: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(720)
+    .default(12)
+    .describe('Maximum lifetime of a session'),
+  DIRECTORATE_METRICS_ON_LOOPBACK: yesOrNo
+    .prefault('no')
+    .describe('`yes` serves `/metrics` to this host without a token'),
+  DIRECTORATE_METRICS_MAX_SERVERS: z.coerce
+    .number()
+    .int()
+    .min(0)
+    .default(10_000)
+    .describe('Real servers listed in `/metrics`. Further servers are only counted'),
+  DIRECTORATE_WEBHOOK_NETWORKS: networkList
+    .default([])
+    .describe('Networks that webhooks may call, also by plain HTTP, such as `10.0.0.0/8,fd00::/8`'),
   DIRECTORATE_LOOKOUT_SECONDS: z.coerce
     .number()
     .int()
     .max(86_400)
     .refine((seconds) => seconds === 0 || seconds >= 15, 'must be 0 or at least 15')
-    .default(120),
-  DIRECTORATE_REQUESTS_PER_MINUTE: z.coerce.number().int().min(1).default(6000),
-  DIRECTORATE_BACKUPS_KEPT: z.coerce.number().int().min(1).max(1000).default(14),
-  DIRECTORATE_BACKUP_PASSPHRASE_FILE: z.string().startsWith('/').optional(),
-  DIRECTORATE_BACKUP_COPY_TO: parsed(parseBackupPlace).optional(),
-  DIRECTORATE_BACKUP_SSH_KEY_FILE: z.string().startsWith('/').optional(),
+    .default(120)
+    .describe('Timeout of the [manager watchdog](monitoring.md#manager-watchdog). 0 disables it'),
+  DIRECTORATE_REQUESTS_PER_MINUTE: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .default(6000)
+    .describe('Rate limit for each token or session'),
+  DIRECTORATE_BACKUPS_KEPT: z.coerce
+    .number()
+    .int()
+    .min(1)
+    .max(1000)
+    .default(14)
+    .describe('Number of [nightly backups](backup.md) to keep'),
+  DIRECTORATE_BACKUP_PASSPHRASE_FILE: z.string().startsWith('/').optional().meta({
+    description: 'File whose first line encrypts the nightly backups',
+    ifUnset: 'generated if there are copies',
+  }),
+  DIRECTORATE_BACKUP_COPY_TO: parsed(parseBackupPlace)
+    .optional()
+    .meta({ description: 'Directory or `sftp://user@host/directory` for copies', ifUnset: 'no copies' }),
+  DIRECTORATE_BACKUP_SSH_KEY_FILE: z
+    .string()
+    .startsWith('/')
+    .optional()
+    .meta({ description: 'SSH key for `sftp://`', ifUnset: "the user's keys" }),
 });
 
 /** Names of all settings of the manager. */
