@@ -40,6 +40,10 @@ afterAll(async () => {
   await stores.stop();
 });
 
+it('finds the manual from the bundle, where a checkout and the npm package have it', async () => {
+  expect(await (await fetch(`${origin}/manual/`)).text()).toContain('Directorate manual');
+});
+
 it('responds, closes only event streams, and exits so that systemd restarts it', async () => {
   const stream = await fetch(`${origin}/api/v1/events/stream`, { headers });
   const cut = stream.text().then(
