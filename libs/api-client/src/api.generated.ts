@@ -9365,7 +9365,7 @@ export interface components {
              * @example 93.4
              */
             hitPercent: number | null;
-            /** @description Why the state is  `unused`. Empty otherwise. */
+            /** @description Why the state is `unused`. Empty otherwise. */
             reason: string;
             /**
              * Format: date-time
