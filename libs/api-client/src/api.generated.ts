@@ -9105,14 +9105,14 @@ export interface components {
              */
             maxPauseSeconds?: number;
         };
+        /** @enum {string} */
+        HttpsMode: "enabled" | "redirect" | "disabled";
         SiteCertificateView: {
             /** @description Always null, because the key is never returned. */
             key: string | null;
             chain: string;
             redirect: boolean;
         };
-        /** @enum {string} */
-        HttpsMode: "enabled" | "redirect" | "disabled";
         /** @enum {string} */
         SiteState: "active" | "suspended" | "archived";
         SitePhpSettings: {
@@ -9211,6 +9211,17 @@ export interface components {
             serverErrorPage?: string | null;
         };
         SiteSpecView: {
+            description: string;
+            quotaFiles: number;
+            allowsShell: boolean;
+            automaticHttps: components["schemas"]["HttpsMode"];
+            documentRoot: string;
+            usesApache: boolean;
+            usesPageCache: boolean;
+            keepsFilesOpen: boolean;
+            php: boolean;
+            cachesLinks: boolean;
+            allowsDirectSmtp: boolean;
             /**
              * @description The domains in ASCII (Punycode) form.
              * @example [
@@ -9223,26 +9234,15 @@ export interface components {
             store: string;
             /** Format: int64 */
             quotaBytes: number;
-            quotaFiles: number;
             /** @example 192.0.2.80 */
             virtualIp: string;
             certificate: components["schemas"]["SiteCertificateView"] | null;
-            automaticHttps: components["schemas"]["HttpsMode"];
             state: components["schemas"]["SiteState"];
-            description: string;
-            php: boolean;
-            documentRoot: string;
-            usesApache: boolean;
             /** @description Only the settings that the site has chosen. */
             phpSettings: components["schemas"]["SitePhpSettings"];
             /** @description All limits, including those that have their default. */
             limits: components["schemas"]["SiteLimitsSpec"];
             requestSettings: components["schemas"]["SiteRequestSettings"];
-            keepsFilesOpen: boolean;
-            usesPageCache: boolean;
-            cachesLinks: boolean;
-            allowsShell: boolean;
-            allowsDirectSmtp: boolean;
         };
         /** @enum {string} */
         SiteServingState: "serving" | "suspended" | "paused" | "failed" | "waiting" | "unknown";
@@ -9552,8 +9552,64 @@ export interface components {
             redirect?: boolean;
         };
         SiteSpec: {
-            /** @default  */
+            /**
+             * @description A free-text description.
+             * @default
+             * @example Web shop
+             */
             description?: string;
+            /**
+             * @description The most files and directories that the site may have. 0 means no limit. Changing it needs a role with sites:write.
+             * @default 0
+             */
+            quotaFiles?: number;
+            /**
+             * @description If true, the keys of the site's upload accounts open a shell by SSH, and users with a grant on the site can run commands. Changing it needs a role with sites:write.
+             * @default false
+             */
+            allowsShell?: boolean;
+            /**
+             * @description Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also redirects HTTP to HTTPS for the names that have one.
+             * @default enabled
+             * @enum {string}
+             */
+            automaticHttps?: "enabled" | "redirect" | "disabled";
+            /**
+             * @description The directory below `html` that is served. Empty for `html` itself.
+             * @default
+             * @example public
+             */
+            documentRoot?: string;
+            /**
+             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
+             * @default false
+             */
+            usesApache?: boolean;
+            /**
+             * @description If true, the app servers cache the pages that the application allows them to cache. The cache is not used while `usesApache` is true.
+             * @default false
+             */
+            usesPageCache?: boolean;
+            /**
+             * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always replaced by renaming a new file over the old file, as rsync does.
+             * @default false
+             */
+            keepsFilesOpen?: boolean;
+            /**
+             * @description Whether PHP files are run.
+             * @default true
+             */
+            php?: boolean;
+            /**
+             * @description If true, PHP remembers where the symbolic links in a script's path lead, which is much faster on NFS. After a link below the document root has changed, PHP must then be restarted. False for sites from before release 0.4.
+             * @default true
+             */
+            cachesLinks?: boolean;
+            /**
+             * @description If true, the site's connections to port 25 are not redirected to the cluster's mail, so its mail limit and the rules for senders do not apply to them. Changing it needs a role with sites:write.
+             * @default false
+             */
+            allowsDirectSmtp?: boolean;
             /**
              * @description The name of the account that owns the site, or null for none. A customer's new site joins the customer's account.
              * @default null
@@ -9573,73 +9629,15 @@ export interface components {
              */
             quotaBytes?: number;
             /**
-             * @description The most files and directories that the site may have. 0 means no limit.
-             * @default 0
-             */
-            quotaFiles?: number;
-            /**
              * @description The address at which visitors reach the site; the cluster's first virtual IP if absent.
              * @example 192.0.2.80
              */
             virtualIp?: string;
             /**
-             * @description Whether PHP files are run.
-             * @default true
-             */
-            php?: boolean;
-            /**
-             * @description The directory below `html` that is served. Empty for `html` itself.
-             * @default
-             * @example public
-             */
-            documentRoot?: string;
-            /**
-             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
-             * @default false
-             */
-            usesApache?: boolean;
-            /**
-             * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always
-             *     replaced by renaming a new file over the old file, as rsync does.
-             * @default false
-             */
-            keepsFilesOpen?: boolean;
-            /**
-             * @description If true, the app servers cache the pages that the application allows them to cache. The cache is not used while
-             *     `usesApache` is true.
-             * @default false
-             */
-            usesPageCache?: boolean;
-            /**
-             * @description If true, PHP remembers where the symbolic links in a script's path lead, which is much faster on NFS. After a link
-             *     below the document root has changed, PHP must then be restarted. False for sites from before release 0.4.
-             * @default true
-             */
-            cachesLinks?: boolean;
-            /**
-             * @description If true, the keys of the site's upload accounts open a shell by SSH, and users with a grant on the site can run
-             *     commands. Changing it needs a role with sites:write.
-             * @default false
-             */
-            allowsShell?: boolean;
-            /**
-             * @description If true, the site's connections to port 25 are not redirected to the cluster's mail, so its mail limit and the rules
-             *     for senders do not apply to them. Changing it needs a role with sites:write.
-             * @default false
-             */
-            allowsDirectSmtp?: boolean;
-            /**
              * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
              * @default null
              */
             certificate?: components["schemas"]["SiteCertificateSpec"] | null;
-            /**
-             * @description Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also
-             *     redirects HTTP to HTTPS for the names that have one.
-             * @default enabled
-             * @enum {string}
-             */
-            automaticHttps?: "enabled" | "redirect" | "disabled";
             /**
              * @description Visitors of a `suspended` site get a page that says it is suspended.
              * @default active
@@ -9694,8 +9692,64 @@ export interface components {
             sites: components["schemas"]["CreateSite"][];
         };
         SiteSpecPatch: {
-            /** @default  */
+            /**
+             * @description A free-text description.
+             * @default
+             * @example Web shop
+             */
             description?: string;
+            /**
+             * @description The most files and directories that the site may have. 0 means no limit. Changing it needs a role with sites:write.
+             * @default 0
+             */
+            quotaFiles?: number;
+            /**
+             * @description If true, the keys of the site's upload accounts open a shell by SSH, and users with a grant on the site can run commands. Changing it needs a role with sites:write.
+             * @default false
+             */
+            allowsShell?: boolean;
+            /**
+             * @description Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also redirects HTTP to HTTPS for the names that have one.
+             * @default enabled
+             * @enum {string}
+             */
+            automaticHttps?: "enabled" | "redirect" | "disabled";
+            /**
+             * @description The directory below `html` that is served. Empty for `html` itself.
+             * @default
+             * @example public
+             */
+            documentRoot?: string;
+            /**
+             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
+             * @default false
+             */
+            usesApache?: boolean;
+            /**
+             * @description If true, the app servers cache the pages that the application allows them to cache. The cache is not used while `usesApache` is true.
+             * @default false
+             */
+            usesPageCache?: boolean;
+            /**
+             * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always replaced by renaming a new file over the old file, as rsync does.
+             * @default false
+             */
+            keepsFilesOpen?: boolean;
+            /**
+             * @description Whether PHP files are run.
+             * @default true
+             */
+            php?: boolean;
+            /**
+             * @description If true, PHP remembers where the symbolic links in a script's path lead, which is much faster on NFS. After a link below the document root has changed, PHP must then be restarted. False for sites from before release 0.4.
+             * @default true
+             */
+            cachesLinks?: boolean;
+            /**
+             * @description If true, the site's connections to port 25 are not redirected to the cluster's mail, so its mail limit and the rules for senders do not apply to them. Changing it needs a role with sites:write.
+             * @default false
+             */
+            allowsDirectSmtp?: boolean;
             /**
              * @description The name of the account that owns the site, or null for none. A customer's new site joins the customer's account.
              * @default null
@@ -9715,73 +9769,15 @@ export interface components {
              */
             quotaBytes?: number;
             /**
-             * @description The most files and directories that the site may have. 0 means no limit.
-             * @default 0
-             */
-            quotaFiles?: number;
-            /**
              * @description The address at which visitors reach the site; the cluster's first virtual IP if absent.
              * @example 192.0.2.80
              */
             virtualIp?: string;
             /**
-             * @description Whether PHP files are run.
-             * @default true
-             */
-            php?: boolean;
-            /**
-             * @description The directory below `html` that is served. Empty for `html` itself.
-             * @default
-             * @example public
-             */
-            documentRoot?: string;
-            /**
-             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
-             * @default false
-             */
-            usesApache?: boolean;
-            /**
-             * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always
-             *     replaced by renaming a new file over the old file, as rsync does.
-             * @default false
-             */
-            keepsFilesOpen?: boolean;
-            /**
-             * @description If true, the app servers cache the pages that the application allows them to cache. The cache is not used while
-             *     `usesApache` is true.
-             * @default false
-             */
-            usesPageCache?: boolean;
-            /**
-             * @description If true, PHP remembers where the symbolic links in a script's path lead, which is much faster on NFS. After a link
-             *     below the document root has changed, PHP must then be restarted. False for sites from before release 0.4.
-             * @default true
-             */
-            cachesLinks?: boolean;
-            /**
-             * @description If true, the keys of the site's upload accounts open a shell by SSH, and users with a grant on the site can run
-             *     commands. Changing it needs a role with sites:write.
-             * @default false
-             */
-            allowsShell?: boolean;
-            /**
-             * @description If true, the site's connections to port 25 are not redirected to the cluster's mail, so its mail limit and the rules
-             *     for senders do not apply to them. Changing it needs a role with sites:write.
-             * @default false
-             */
-            allowsDirectSmtp?: boolean;
-            /**
              * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
              * @default null
              */
             certificate?: components["schemas"]["SiteCertificateSpec"] | null;
-            /**
-             * @description Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also
-             *     redirects HTTP to HTTPS for the names that have one.
-             * @default enabled
-             * @enum {string}
-             */
-            automaticHttps?: "enabled" | "redirect" | "disabled";
             /**
              * @description Visitors of a `suspended` site get a page that says it is suspended.
              * @default active

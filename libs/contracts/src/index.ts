@@ -8,6 +8,8 @@ export {
   type RoutingFault,
 } from './address-providers.js';
 export * from './values.js';
+export * from './plain-fields.js';
+export * from './site-settings.js';
 export * from './account-import.js';
 export * from './peers.js';
 export * from './health-check.js';

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { SITE_SETTINGS } from '#libs/kinds';
 import { id, instant, line } from './values.js';
 
 /** The allowed range of each numeric PHP setting. */
@@ -22,7 +23,7 @@ export const SITE_LIMIT_RANGES = {
 
 export const PHP_VERSION_PATTERN = /^\d{1,2}\.\d{1,2}$/;
 /** Up to eight directory names, of which none is hidden. */
-export const DOCUMENT_ROOT_PATTERN = /^\w[\w.-]{0,63}(\/\w[\w.-]{0,63}){0,7}$/;
+export const DOCUMENT_ROOT_PATTERN = SITE_SETTINGS.documentRoot.pattern.regex;
 
 const within = ({ min, max }: { readonly min: number; readonly max: number }) => z.int().min(min).max(max);
 const phpVersion = z.string().regex(PHP_VERSION_PATTERN);

@@ -2,8 +2,9 @@ import { z } from 'zod';
 import { CRON_JOBS_PER_SITE, servedCronJob } from './cron.js';
 import { servedMailRelay } from './mail-relay.js';
 import { PURGE_PEERS_MAX, purgePeer } from './page-purges.js';
-import { DOCUMENT_ROOT_PATTERN, phpSettings, siteLimits } from './site-php.js';
+import { phpSettings, siteLimits } from './site-php.js';
 import { REDIRECTS_PER_SITE, requestSettings, servedProtectedDirectory, servedRedirect } from './site-requests.js';
+import { servedSettings } from './site-settings.js';
 import { directoryName, siteUid } from './storage.js';
 import { servedUploadAccount, UPLOAD_ACCOUNTS_PER_SITE } from './uploads.js';
 import { id, instant, ip, line } from './values.js';
@@ -48,36 +49,20 @@ export const servedSite = z.object({
   awaitsRecovery: z.boolean().optional(),
   /** Only agents that know the section `uploads` read this field. */
   uploadAccounts: z.array(servedUploadAccount).max(UPLOAD_ACCOUNTS_PER_SITE).optional(),
-  /** Whether the keys of the upload accounts also open a shell. */
-  allowsShell: z.boolean().optional(),
-  /** Whether the site's connections to port 25 go where it directs them. Known to agents since 0.5. */
-  allowsDirectSmtp: z.boolean().optional(),
-  /** Runs PHP files. */
+  ...servedSettings,
+  /** Unlike the other switches, it is also sent when it is off. */
   php: z.boolean(),
-  /** The directory below `html` that is served. */
-  documentRoot: z.string().regex(DOCUMENT_ROOT_PATTERN).optional(),
   phpSettings: phpSettings.optional(),
   /** The limits that differ from the defaults. */
   limits: siteLimits.partial().optional(),
-  /** Whether nginx passes requests to an Apache of the site's own. */
-  usesApache: z.boolean().optional(),
   /** Whether PHP runs the code after `<?` by default. */
   hasShortTags: z.boolean().optional(),
-  /** Whether nginx keeps frequently requested files open. */
-  keepsFilesOpen: z.boolean().optional(),
-  /** Whether nginx stores the pages that the application allows it to store. */
-  usesPageCache: z.boolean().optional(),
   /** When the manager last purged the page cache. Pages that were stored earlier are no longer served. */
   pagesPurgedAt: instant.optional(),
   /** When the manager last restarted the site's PHP. Scripts that were compiled earlier are no longer run. */
   phpRestartedAt: instant.optional(),
   /** When this changes, the node ends every process that the site has. Agents before release 0.5 ignore this field. */
   processesEndedAt: instant.optional(),
-  /**
-   * Whether PHP keeps running a script after a link in its path was changed, until it is restarted. That saves most
-   * requests to the NFS server. Links in the path of the document root are always followed.
-   */
-  cachesLinks: z.boolean().optional(),
   /** The store that the site was on under release 0.3. Its applications may have saved paths with this name. */
   formerStore: directoryName.optional(),
   /** The paths that lead to `html` in the sandbox of an imported site. */

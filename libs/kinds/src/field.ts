@@ -9,10 +9,20 @@ interface FieldBase {
   readonly isRare?: boolean;
 }
 
+interface ValueField extends FieldBase {
+  /** The flag and its help text, such as `--files <count>`. By default, they follow from the name and `help`. */
+  readonly flag?: readonly [flag: string, help: string];
+}
+
+export const TEXT_MAX_LENGTH = 1000;
+export const LIST_MAX_ITEMS = 100;
+
 /** One line of text. */
-export interface TextField extends FieldBase {
+export interface TextField extends ValueField {
   readonly type: 'text';
   readonly example: string;
+  /** `TEXT_MAX_LENGTH` by default. */
+  readonly maxLength?: number;
   /** Certificates in PEM format, which have several lines. The flag names a file. */
   readonly isPem?: boolean;
   /** Prose that may have line breaks. */
@@ -24,7 +34,7 @@ export interface TextField extends FieldBase {
   readonly isConfidential?: boolean;
 }
 
-export interface IntegerField extends FieldBase {
+export interface IntegerField extends ValueField {
   readonly type: 'integer';
   readonly min: number;
   readonly max: number;
@@ -42,7 +52,7 @@ export interface BooleanField extends FieldBase {
   readonly flags: Readonly<Record<'on' | 'off', readonly [flag: string, help: string]>>;
 }
 
-export interface ChoiceField extends FieldBase {
+export interface ChoiceField extends ValueField {
   readonly type: 'choice';
   readonly choices: readonly [string, ...string[]];
   readonly default?: string;
@@ -72,8 +82,11 @@ export interface ReferenceField extends FieldBase {
   readonly isOptional?: boolean;
 }
 
+/** A field that is written, stored and shown in the same form. */
+export type PlainField = TextField | IntegerField | BooleanField | ChoiceField;
+
 /** One field of a spec. */
-export type Field = TextField | IntegerField | BooleanField | ChoiceField | SecretField | ReferenceField;
+export type Field = PlainField | SecretField | ReferenceField;
 export type Fields = Readonly<Record<string, Field>>;
 
 export type FieldValue = string | number | boolean | readonly string[] | null;

@@ -44,4 +44,5 @@ export const readScopeOf = ({ scope }: Kind): `${ScopeArea}:read` => `${scope}:r
 export const writeScopeOf = ({ scope }: Kind): `${ScopeArea}:write` => `${scope}:write`;
 
 /** The fields of a kind with their names, in the order of the descriptor. */
-export const fieldsOf = ({ fields = {} }: Kind): (readonly [name: string, field: Field])[] => Object.entries(fields);
+export const fieldsOf = ({ fields = {} }: Pick<Kind, 'fields'>): (readonly [name: string, field: Field])[] =>
+  Object.entries(fields);

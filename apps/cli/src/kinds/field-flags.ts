@@ -31,7 +31,8 @@ export function fieldFlags(kind: Kind, prompt: Prompt): FieldFlags {
     toSpec: async (input) => {
       const spec: Record<string, unknown> = {};
       for (const [name, field] of fieldsOf(kind)) {
-        const value = await readField(name, field, input, prompt);
+        const given = readFlags(name, field, input.options);
+        const value = field.type === 'secret' ? await readSecret(field, given === true, input, prompt) : given;
         if (value !== undefined) spec[name] = value;
       }
       return spec;
@@ -48,7 +49,8 @@ const numberOr =
   (text: string): number | string =>
     text === word ? word : wholeNumber(text);
 
-function optionsOf(name: string, field: Field, verb: 'add' | 'update'): Option[] {
+/** The flags of one field: two for a switch, and otherwise one. */
+export function optionsOf(name: string, field: Field, verb: 'add' | 'update'): Option[] {
   const flag = `--${name.replace(/Seconds$/, '').replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
   const fallback = defaultOf(field);
   const unit = field.type === 'integer' && field.unit === 'seconds' ? 's' : '';
@@ -56,8 +58,11 @@ function optionsOf(name: string, field: Field, verb: 'add' | 'update'): Option[]
   const shown = nullWord ?? (isSizeField(name) ? megabytesText(Number(fallback)) : String(fallback ?? ''));
   const shownDefault = verb === 'add' && shown !== '' ? ` (default: ${shown}${unit})` : '';
   const help = `${toMidSentence(field.help)}${shownDefault}`;
+  const own = 'flag' in field ? field.flag : undefined;
   const option = (value: string): Option =>
-    new Option(`${flag} ${value}`, help).makeOptionMandatory(verb === 'add' && fallback === undefined);
+    new Option(own?.[0] ?? `${flag} ${value}`, own?.[1] ?? help).makeOptionMandatory(
+      verb === 'add' && fallback === undefined,
+    );
   switch (field.type) {
     case 'text':
       if (field.isList === true) return [option('<list>').argParser(commaList)];
@@ -77,19 +82,20 @@ function optionsOf(name: string, field: Field, verb: 'add' | 'update'): Option[]
     case 'secret':
       return [new Option(flag, `prompt for the ${toMidSentence(field.label)}`)];
     case 'boolean': {
-      const off = new Option(...field.flags.off);
-      return [new Option(...field.flags.on).conflicts(off.attributeName()), off];
+      const [on, off] = [new Option(...field.flags.on), new Option(...field.flags.off)];
+      // Commander treats `--no-x` and `--x` as one option, of which the last one wins.
+      return [off.negate ? on : on.conflicts(off.attributeName()), off];
     }
   }
 }
 
-async function readField(name: string, field: Field, input: Input, prompt: Prompt): Promise<unknown> {
-  const [first, second] = optionsOf(name, field, 'update').map((option): unknown =>
-    Reflect.get(input.options, option.attributeName()),
-  );
-  if (field.type === 'secret') return readSecret(field, first === true, input, prompt);
-  if (field.type === 'boolean') return second === true ? false : first;
-  return field.type === 'integer' && first !== undefined && first === field.nullMeans ? null : first;
+/** The value that the flags give to a field, or undefined. For a secret, it says whether to prompt. */
+export function readFlags(name: string, field: Field, options: object): unknown {
+  const [option, off] = optionsOf(name, field, 'update');
+  const read = (one: Option | undefined): unknown => one && Reflect.get(options, one.attributeName());
+  if (off?.negate === false && read(off) === true) return false;
+  const value = read(option);
+  return field.type === 'integer' && value !== undefined && value === field.nullMeans ? null : value;
 }
 
 /** A secret is never a flag's value, because other users of the host can see the arguments of a command. */

@@ -11,7 +11,7 @@ export function textOfValue(value: unknown): string {
 }
 
 /** The first contents of a form. `spec` is null for a new object. */
-export function draftOf(kind: Kind, spec: object | null): Draft {
+export function draftOf(kind: Pick<Kind, 'fields'>, spec: object | null): Draft {
   const initialOf = (field: Field): unknown => defaultOf(field) ?? (field.type === 'choice' ? field.choices[0] : '');
   return Object.fromEntries(
     fieldsOf(kind).map(([name, field]) => [
@@ -22,7 +22,7 @@ export function draftOf(kind: Kind, spec: object | null): Draft {
 }
 
 /** The spec to send. An emptied input stands for the field's default, or is sent empty so that the API objects to it. */
-export function specOf(kind: Kind, draft: Draft): Record<string, unknown> {
+export function specOf(kind: Pick<Kind, 'fields'>, draft: Draft): Record<string, unknown> {
   const values = fieldsOf(kind).map(([name, field]) => [name, valueOf(field, draft[name] ?? '')] as const);
   return Object.fromEntries(values.filter(([, value]) => value !== undefined));
 }

@@ -4,7 +4,7 @@ import { asControlledChange, controlledQuery, idempotent, reportChange, type Con
 import { forEachOf } from '../../each.js';
 import { UsageError } from '../../exit-codes.js';
 import { listAll, type ListOptions } from '../../lookup.js';
-import { asList, commaList, wholeNumber } from '../../options.js';
+import { asList, commaList } from '../../options.js';
 import type { Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import type { Session, SessionOf } from '../../session.js';
@@ -22,6 +22,7 @@ import { addMoves } from '../storage/moves.js';
 import { addCaches } from './php/caches.js';
 import { type PhpOptions, phpSpecOf, withPhpFlags } from './php/site-php.js';
 import { addRequestRules, type RequestOptions, requestSpecOf, withRequestFlags } from './requests/requests.js';
+import { addSettingFlags, settingSpecOf } from './setting-flags.js';
 import { addShell } from './shell/shell.js';
 import { addUploadAccounts } from './uploads/upload-accounts.js';
 import { addVerify } from './verify.js';
@@ -51,18 +52,12 @@ interface SiteOptions extends ControlledOptions, PhpOptions, RequestOptions, Wor
   readonly domains?: string[];
   readonly store?: string;
   readonly quota?: number;
-  readonly files?: number;
   readonly address?: string;
-  readonly php?: boolean;
-  readonly keepFilesOpen?: boolean;
-  readonly shell?: boolean;
   readonly certificate?: string;
   readonly key?: string;
   readonly redirect?: boolean;
-  readonly automaticHttps?: Schemas['HttpsMode'];
   readonly httpOnly?: boolean;
   readonly removeCertificate?: boolean;
-  readonly description?: string;
   readonly withDatabase?: boolean;
   readonly withUploadAccount?: boolean;
 }
@@ -218,34 +213,19 @@ function withSiteFlags(command: Command): Command {
   command
     .option('--account <name>', "the account that owns the site; '' for none")
     .option('--quota <size>', 'disk quota, such as 10G; 0 for no limit', byteSize)
-    .option('--files <count>', 'maximum number of files; 0 for no limit', wholeNumber)
-    .option('--address <address>', 'the virtual IP on which the site is served')
-    .option('--shell', "allow the site's owner to use SSH and to run commands")
-    .option('--no-shell', 'switch the shell off, and end its sessions')
-    .option('--description <text>', 'a free-text description')
+    .option('--address <address>', 'the virtual IP on which the site is served');
+  addSettingFlags(command);
+  command
     .optionsGroup('HTTPS:')
-    .addOption(
-      new Option(
-        '--automatic-https <mode>',
-        'get a certificate by ACME; redirect also sends visitors to HTTPS',
-      ).choices(['enabled', 'redirect', 'disabled']),
-    )
     .option('--certificate <file>', 'PEM file with the certificate and its chain')
     .option('--key <file>', 'PEM file with the private key')
     .option('--redirect', 'redirect HTTP to HTTPS')
-    .optionsGroup('Web server:')
-    .option('--page-cache', 'cache the pages that the application allows to be cached (the default with WordPress)')
-    .option('--no-page-cache', 'run PHP for every page')
-    .option(
-      '--keep-files-open',
-      'cache open files for speed; safe only if files are replaced by renaming, as rsync does',
-    )
-    .option('--no-keep-files-open', 'open the file again for every request');
+    .optionsGroup('Web server:');
   return asControlledChange(withPhpFlags(withRequestFlags(command)).optionsGroup('Applying the change:'));
 }
 
 function specOf(options: SiteOptions): Omit<Schemas['SiteSpecPatch'], 'domains'> {
-  const { quota, files, address, php, certificate, key, redirect, description } = options;
+  const { quota, address, certificate, key, redirect } = options;
   if (certificate === undefined && (key !== undefined || redirect !== undefined)) {
     throw new UsageError(
       '--key and --redirect require --certificate. For an automatic certificate, use --automatic-https redirect.',
@@ -254,16 +234,10 @@ function specOf(options: SiteOptions): Omit<Schemas['SiteSpecPatch'], 'domains'>
   return {
     ...(options.account === undefined ? {} : { account: options.account || null }),
     ...(quota === undefined ? {} : { quotaBytes: quota }),
-    ...(files === undefined ? {} : { quotaFiles: files }),
     ...(address === undefined ? {} : { virtualIp: address }),
-    ...(php === undefined ? {} : { php }),
+    ...settingSpecOf(options),
     ...phpSpecOf(options),
     ...requestSpecOf(options),
-    ...(options.keepFilesOpen === undefined ? {} : { keepsFilesOpen: options.keepFilesOpen }),
-    ...(options.pageCache === undefined ? {} : { usesPageCache: options.pageCache }),
-    ...(options.shell === undefined ? {} : { allowsShell: options.shell }),
-    ...(options.automaticHttps === undefined ? {} : { automaticHttps: options.automaticHttps }),
-    ...(description === undefined ? {} : { description }),
     ...(certificate === undefined
       ? {}
       : {

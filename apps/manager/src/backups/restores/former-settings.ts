@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
-import { nounOf } from '#libs/kinds';
+import { nounOf, SITE_SETTING_LIST, type SiteSettingName } from '#libs/kinds';
 import { foldCase } from '#libs/sites';
 import { readAccountOfSite } from '../../accounts/model/account.js';
 import { findPlanExcess } from '../../accounts/model/plan-excess.js';
@@ -9,6 +9,7 @@ import type { Reports } from '../../fleet/node-reports/reports.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { newId } from '../../platform/common/new-id.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
+import { snakeCase } from '../../platform/database/snake-case-naming.js';
 import { assertNoSharedSettings, assertNotStoppedByOperator } from '../../sites/core/granted-change.js';
 import { SiteObjectEntity } from '../../sites/model/site-object.entity.js';
 import { SiteEntity } from '../../sites/model/site.entity.js';
@@ -18,17 +19,13 @@ import { type ProtectedDirectory, toServedDirectory } from '../../sites/request-
 import { mergeRequestSettings } from '../../sites/request-rules/request-settings.js';
 import { findRevisionAt, readFormerObjects } from '../former-objects.js';
 
-/** The settings that decide how a site's files are served. Any owner may change each of them. */
-const SETTINGS = {
-  documentRoot: { column: 'document_root', label: 'the document root' },
-  php: { column: 'php', label: 'PHP' },
-  usesApache: { column: 'uses_apache', label: 'Apache' },
-  hasShortTags: { column: 'has_short_tags', label: "PHP's short tags" },
-  cachesLinks: { column: 'caches_links', label: "PHP's link cache" },
-  keepsFilesOpen: { column: 'keeps_files_open', label: 'the cache of open files' },
-  usesPageCache: { column: 'uses_page_cache', label: 'the page cache' },
-} as const;
-type Columns = Pick<SiteEntity, keyof typeof SETTINGS | 'phpSettings' | 'requestSettings'>;
+/** The settings that decide how a site's files are served, and that any owner may change. */
+const SETTINGS: readonly (readonly [name: SettingName, about: { readonly noun: string }])[] = [
+  ...SITE_SETTING_LIST.filter(([, { isForNodes, isForOperators }]) => isForNodes && !isForOperators),
+  ['hasShortTags', { noun: "PHP's short tags" }],
+];
+type SettingName = SiteSettingName | 'hasShortTags';
+type Columns = Pick<SiteEntity, SettingName | 'phpSettings' | 'requestSettings'>;
 
 const KINDS = ['cron-job', 'redirect', 'protected-directory'] as const;
 type SettingObject = FormerObject & { readonly kind: (typeof KINDS)[number] };
@@ -91,13 +88,13 @@ async function compareColumns(
 ): Promise<Partial<Columns>> {
   const { reports, actor, site } = comparison;
   const changed: Record<string, unknown> = {};
-  for (const [name, { column, label }] of Object.entries(SETTINGS)) {
+  for (const [name, { noun }] of SETTINGS) {
     // A revision of an earlier release lacks the later settings.
-    const [present, former] = [site[name as keyof typeof SETTINGS], body[column]];
-    if (former === undefined || former === present) continue;
+    const [present, former] = [site[name], body[snakeCase(name)]];
+    if (former === undefined || isDeepStrictEqual(former, present)) continue;
     changed[name] = former;
     const describe = (value: unknown): string => (name === 'documentRoot' ? `html/${String(value)}` : show(value));
-    lines.push(`Restore ${label}: ${describe(former)} instead of ${describe(present)}`);
+    lines.push(`Restore ${noun}: ${describe(former)} instead of ${describe(present)}`);
   }
   await assertServable(reports, site, changed, '');
 

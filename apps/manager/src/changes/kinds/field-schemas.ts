@@ -1,12 +1,8 @@
 import { z } from 'zod';
-import { line } from '#libs/contracts';
-import { defaultOf, type Field, fieldsOf, type Kind } from '#libs/kinds';
+import { line, plainFieldSchema } from '#libs/contracts';
+import { defaultOf, type Field, fieldsOf, type Kind, LIST_MAX_ITEMS } from '#libs/kinds';
 import { hiddenSecret, writtenSecret } from '../../platform/schemas/written.js';
 import type { BodySchemas } from './kind-bodies.js';
-
-const TEXT_MAX_LENGTH = 1000;
-const LINES_MAX_LENGTH = 65_536;
-const LIST_MAX = 100;
 
 /**
  * Derives the schemas of a spec from the fields of a kind. `rules` replaces the validation of single fields, usually
@@ -36,28 +32,9 @@ function shownSchemaOf(field: Field): z.ZodType {
 }
 
 function schemaOf(field: Field): z.ZodType {
-  switch (field.type) {
-    case 'text':
-      if (field.isPem === true || field.hasLines === true) return z.string().max(LINES_MAX_LENGTH);
-      if (field.isList === true)
-        return z
-          .array(line(TEXT_MAX_LENGTH))
-          .min(field.default === '' ? 0 : 1)
-          .max(LIST_MAX);
-      return line(TEXT_MAX_LENGTH).min(field.default === '' ? 0 : 1);
-    case 'integer': {
-      const number = z.int().min(field.min).max(field.max);
-      return field.nullMeans === undefined ? number : number.nullable();
-    }
-    case 'boolean':
-      return z.boolean();
-    case 'choice':
-      return z.enum(field.choices);
-    case 'secret':
-      return writtenSecret(field.maxLength, field.minLength);
-    case 'reference':
-      return field.isList === true ? z.array(line(63)).max(LIST_MAX) : line(63);
-  }
+  if (field.type === 'secret') return writtenSecret(field.maxLength, field.minLength);
+  if (field.type === 'reference') return field.isList === true ? z.array(line(63)).max(LIST_MAX_ITEMS) : line(63);
+  return plainFieldSchema(field);
 }
 
 function describeOmission(field: Field): string {

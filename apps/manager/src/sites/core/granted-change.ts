@@ -1,21 +1,22 @@
 import { isDeepStrictEqual } from 'node:util';
 import { DEFAULT_SITE_LIMITS } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
+import { SITE_SETTING_LIST, type SiteSettingName } from '#libs/kinds';
 import type { Actor } from '../../platform/actor/actor.js';
 import { mergePhpSpec, type PhpColumns } from '../php/php-spec.js';
 import type { SiteSpecPatch } from './site.dto.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import type { SiteState } from '../model/site.js';
 
-/** Settings that use shared resources. Changing them requires permission to change all sites. */
-const SHARED = {
-  quotaBytes: 'quota',
-  quotaFiles: 'file limit',
-  virtualIp: 'virtual IP',
-  allowsShell: 'shell access',
-  allowsDirectSmtp: 'access to port 25',
-} as const;
-type Shared = keyof typeof SHARED;
+/** Settings that use shared resources, with their nouns. Changing them requires permission to change all sites. */
+const SHARED: readonly (readonly [name: Shared, noun: string])[] = [
+  ['quotaBytes', 'the quota'],
+  ['virtualIp', 'the virtual IP'],
+  ...SITE_SETTING_LIST.filter(([, { isForOperators }]) => isForOperators).map(
+    ([name, { noun }]) => [name, noun] as const,
+  ),
+];
+type Shared = 'quotaBytes' | 'virtualIp' | SiteSettingName;
 
 export const ASK_AN_OPERATOR = { hint: 'Ask somebody whose role has the scope sites:write.' } as const;
 
@@ -29,13 +30,9 @@ export function assertNoSharedSettings(
   if (!isDeepStrictEqual(mergePhpSpec(site, spec).limits, site.limits))
     throw new DomainError('forbidden', `Only an operator can change the limits of ${site.name}.`, ASK_AN_OPERATOR);
   assertWithinMemory(site, spec);
-  const field = (Object.keys(SHARED) as Shared[]).find((name) => spec[name] !== undefined && spec[name] !== site[name]);
-  if (field === undefined) return;
-  throw new DomainError(
-    'forbidden',
-    `Only an operator can change the ${SHARED[field]} of ${site.name}.`,
-    ASK_AN_OPERATOR,
-  );
+  const changed = SHARED.find(([name]) => spec[name] !== undefined && !isDeepStrictEqual(spec[name], site[name]));
+  if (changed === undefined) return;
+  throw new DomainError('forbidden', `Only an operator can change ${changed[1]} of ${site.name}.`, ASK_AN_OPERATOR);
 }
 
 /** A node without cgroups would not stop such a setting. One that is above the limit already may stay or be lowered. */

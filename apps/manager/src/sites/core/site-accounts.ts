@@ -1,5 +1,6 @@
 import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
+import { DEFAULT_SITE_SETTINGS } from '#libs/kinds';
 import { type Account, readAccounts, requireAccount } from '../../accounts/model/account.js';
 import { followPlan, followSuspension, mayDivideDisk } from '../../accounts/model/account-sites.js';
 import { readTotals } from '../../accounts/model/holdings.js';
@@ -44,15 +45,7 @@ export async function placeInAccounts(
       : await requireOwnAccount(tx, actor, named);
     const planned = { ...DEFAULT_PHP_COLUMNS, limits: followPlan({}, undefined, account?.plan?.spec) };
     const quotaBytes = account === null ? (spec.quotaBytes ?? 0) : await chooseQuota(account, spec.quotaBytes);
-    const usual = {
-      name: 'a new site',
-      quotaBytes,
-      quotaFiles: 0,
-      virtualIp: '',
-      allowsShell: false,
-      allowsDirectSmtp: false,
-      ...planned,
-    };
+    const usual = { name: 'a new site', quotaBytes, virtualIp: '', ...DEFAULT_SITE_SETTINGS, ...planned };
     assertNoSharedSettings(actor, usual, spec);
     if (!isOperator && spec.store !== undefined)
       throw new DomainError('forbidden', 'Only an operator can choose the store of a site.', {

@@ -1,6 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { canonicalAddress, SITE_UIDS } from '#libs/domain';
 import { actions, advise, ASK_PROVIDER, DomainError, type FieldFault } from '#libs/errors';
+import { DEFAULT_SITE_SETTINGS, mergeSiteSettings } from '#libs/kinds';
 import {
   DOMAIN_MAX_LENGTH,
   DOMAIN_TOO_LONG,
@@ -89,28 +90,20 @@ export class SiteRows {
           updatedAt: now,
           name: names[index] ?? '',
           tags: tags ?? [],
-          description: spec.description ?? '',
           domains: own,
           unprovenDomains: keepOrigins({ unprovenDomains }, own),
           uid: uids[index] ?? 0,
           storeId: stores[index] ?? '',
           virtualIp: virtualIps[index] ?? '',
-          quotaFiles: spec.quotaFiles ?? 0,
-          php: spec.php ?? true,
+          ...mergeSiteSettings(DEFAULT_SITE_SETTINGS, spec),
           ...mergePhpSpec(DEFAULT_PHP_COLUMNS, spec),
           hasShortTags: true,
           requestSettings: mergeRequestSettings(NEW_REQUEST_SETTINGS, spec.requestSettings, own, at(index)),
-          keepsFilesOpen: spec.keepsFilesOpen ?? false,
-          usesPageCache: spec.usesPageCache ?? false,
-          cachesLinks: spec.cachesLinks ?? true,
           formerStore: null,
           pagesPurgedAt: null,
           phpRestartedAt: null,
           processesEndedAt: null,
-          allowsShell: spec.allowsShell ?? false,
-          allowsDirectSmtp: spec.allowsDirectSmtp ?? false,
           ...certified,
-          automaticHttps: spec.automaticHttps ?? 'enabled',
           ...accountColumns[index],
           domainsAroundAtDeletion: null,
           archivedAt: null,

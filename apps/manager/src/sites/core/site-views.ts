@@ -1,4 +1,5 @@
 import { Injectable } from '@nestjs/common';
+import { pickSiteSettings } from '#libs/kinds';
 import { shownDomain } from '#libs/sites';
 import { readAccountNames } from '../../accounts/model/account.js';
 import { preparedRows } from '../../platform/database/prepared.js';
@@ -111,7 +112,7 @@ export class SiteViews {
     const storeName = (id: string): string => stores.get(id)?.name ?? '';
     return sites.map((site) => {
       const { id, name, tags, revision, createdAt, updatedAt, uid, domains, certificate } = site;
-      const { description, quotaBytes, quotaFiles, virtualIp, php, state, archivedAt } = site;
+      const { quotaBytes, virtualIp, state, archivedAt } = site;
       const store = stores.get(site.storeId);
       const { usedBytes = null, usedFiles = null } = store?.used.get(name) ?? {};
       const condition = wordSiteCondition(served.readCondition(site, pairFaults.get(virtualIp)), state);
@@ -126,30 +127,20 @@ export class SiteViews {
         uid,
         title: titleOf(site),
         spec: {
+          ...pickSiteSettings(site),
           domains,
-          description,
           account: accountOf(site),
           store: store?.name ?? '',
           quotaBytes,
-          quotaFiles,
           virtualIp,
-          php,
-          documentRoot: site.documentRoot,
-          usesApache: site.usesApache,
           phpSettings: site.phpSettings as SiteView['spec']['phpSettings'],
           limits: { ...ALL_DEFAULT_LIMITS, ...site.limits },
           requestSettings: showRequestSettings(site.requestSettings),
           state,
-          keepsFilesOpen: site.keepsFilesOpen,
-          usesPageCache: site.usesPageCache,
-          cachesLinks: site.cachesLinks,
-          allowsShell: site.allowsShell,
-          allowsDirectSmtp: site.allowsDirectSmtp,
           certificate:
             certificate === null
               ? null
               : { chain: isBrief ? '' : certificate, key: null, redirect: site.redirectsToHttps },
-          automaticHttps: site.automaticHttps,
         },
         status: {
           state: condition.state,

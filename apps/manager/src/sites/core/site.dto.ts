@@ -26,20 +26,20 @@ import { IsLine, IsName, IsTags, Nullable, Optional } from '../../platform/http/
 import { ListQuery } from '../../platform/http/lists/list.dto.js';
 import { OperationView } from '../../records/operations/operation.dto.js';
 import { DirectoryName, IsDirectoryName } from '../../storage/stores/directory-name.js';
-import { HTTPS_MODES, type HttpsMode, SITE_STATES, type SiteState } from '../model/site.js';
+import { SITE_STATES, type SiteState } from '../model/site.js';
 import { HttpsStatusView } from '../../https/model/https-status.dto.js';
 import { MOVE_PHASES, type MovePhase } from '../../storage/model/site-move.js';
-import { IsDocumentRoot, SiteLimitsSpec, SitePhpSettings, SitePhpStatusView } from '../php/site-php.dto.js';
+import { SiteLimitsSpec, SitePhpSettings, SitePhpStatusView } from '../php/site-php.dto.js';
 import { SiteRequestSettings } from '../request-rules/request-settings.dto.js';
 import { StoreForecastView } from '../../storage/stores/store.dto.js';
 import { PageCacheStatusView } from './page-cache.dto.js';
 import { SiteBackupStatusView } from './backup-times.dto.js';
+import { ShownSettings, WrittenSettings } from './setting-bodies.js';
 import { SiteAvailabilityView } from './site-availability.dto.js';
 
 const DOMAINS_MAX = 100;
 const BULK_MAX = 1000;
 const QUOTA_MAX = 1024 ** 5;
-const FILES_MAX = 2_000_000_000;
 const WANTED_STATES = ['active', 'suspended'] as const;
 
 export class SiteCertificateSpec {
@@ -66,12 +66,7 @@ export class SiteCertificateSpec {
 }
 
 /** All settings of a site except its domains. */
-export class SiteSettings {
-  @ApiPropertyOptional({ default: '' })
-  @Optional()
-  @IsLine(200)
-  description?: string;
-
+export class SiteSettings extends WrittenSettings {
   /** The name of the account that owns the site, or null for none. A customer's new site joins the customer's account. */
   @ApiPropertyOptional({ type: 'string', nullable: true, default: null, example: null })
   @Nullable()
@@ -92,35 +87,11 @@ export class SiteSettings {
   @Max(QUOTA_MAX)
   quotaBytes?: number;
 
-  /** The most files and directories that the site may have. 0 means no limit. */
-  @ApiPropertyOptional({ type: 'integer', minimum: 0, default: 0 })
-  @Optional()
-  @IsInt()
-  @Min(0)
-  @Max(FILES_MAX)
-  quotaFiles?: number;
-
   /** The address at which visitors reach the site; the cluster's first virtual IP if absent. */
   @ApiPropertyOptional({ example: '192.0.2.80' })
   @Optional()
   @IsAddress()
   virtualIp?: string;
-
-  /** Whether PHP files are run. */
-  @ApiPropertyOptional({ default: true })
-  @Optional()
-  @IsBoolean()
-  php?: boolean;
-
-  /** The directory below `html` that is served. Empty for `html` itself. */
-  @IsDocumentRoot()
-  documentRoot?: string;
-
-  /** Serves the site with Apache behind nginx, which applies its `.htaccess` files. */
-  @ApiPropertyOptional({ default: false })
-  @Optional()
-  @IsBoolean()
-  usesApache?: boolean;
 
   @Optional()
   @IsObject()
@@ -140,51 +111,6 @@ export class SiteSettings {
   @Type(() => SiteRequestSettings)
   requestSettings?: SiteRequestSettings;
 
-  /**
-   * If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always
-   * replaced by renaming a new file over the old file, as rsync does.
-   */
-  @ApiPropertyOptional({ default: false })
-  @Optional()
-  @IsBoolean()
-  keepsFilesOpen?: boolean;
-
-  /**
-   * If true, the app servers cache the pages that the application allows them to cache. The cache is not used while
-   * `usesApache` is true.
-   */
-  @ApiPropertyOptional({ default: false })
-  @Optional()
-  @IsBoolean()
-  usesPageCache?: boolean;
-
-  /**
-   * If true, PHP remembers where the symbolic links in a script's path lead, which is much faster on NFS. After a link
-   * below the document root has changed, PHP must then be restarted. False for sites from before release 0.4.
-   */
-  @ApiPropertyOptional({ default: true })
-  @Optional()
-  @IsBoolean()
-  cachesLinks?: boolean;
-
-  /**
-   * If true, the keys of the site's upload accounts open a shell by SSH, and users with a grant on the site can run
-   * commands. Changing it needs a role with sites:write.
-   */
-  @ApiPropertyOptional({ default: false })
-  @Optional()
-  @IsBoolean()
-  allowsShell?: boolean;
-
-  /**
-   * If true, the site's connections to port 25 are not redirected to the cluster's mail, so its mail limit and the rules
-   * for senders do not apply to them. Changing it needs a role with sites:write.
-   */
-  @ApiPropertyOptional({ default: false })
-  @Optional()
-  @IsBoolean()
-  allowsDirectSmtp?: boolean;
-
   /** An uploaded TLS certificate, which takes precedence over `automaticHttps`. */
   @ApiPropertyOptional({ type: SiteCertificateSpec, nullable: true, default: null })
   @Nullable()
@@ -192,15 +118,6 @@ export class SiteSettings {
   @ValidateNested()
   @Type(() => SiteCertificateSpec)
   certificate?: SiteCertificateSpec | null;
-
-  /**
-   * Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also
-   * redirects HTTP to HTTPS for the names that have one.
-   */
-  @ApiPropertyOptional({ enum: HTTPS_MODES, default: 'enabled' })
-  @Optional()
-  @IsIn(HTTPS_MODES)
-  automaticHttps?: HttpsMode;
 
   /** Visitors of a `suspended` site get a page that says it is suspended. */
   @ApiPropertyOptional({ enum: WANTED_STATES, default: 'active' })
@@ -301,12 +218,10 @@ export class SiteCertificateView {
   redirect!: boolean;
 }
 
-export class SiteSpecView {
+export class SiteSpecView extends ShownSettings {
   /** The domains in ASCII (Punycode) form. */
   @ApiProperty({ type: [String], example: ['xn--bcher-kva.example'] })
   domains!: string[];
-
-  description!: string;
 
   @ApiProperty({ type: 'string', nullable: true })
   account!: string | null;
@@ -317,17 +232,8 @@ export class SiteSpecView {
   @ApiProperty({ type: 'integer', format: 'int64' })
   quotaBytes!: number;
 
-  @ApiProperty({ type: 'integer' })
-  quotaFiles!: number;
-
   @ApiProperty({ example: '192.0.2.80' })
   virtualIp!: string;
-
-  php!: boolean;
-
-  documentRoot!: string;
-
-  usesApache!: boolean;
 
   /** Only the settings that the site has chosen. */
   phpSettings!: SitePhpSettings;
@@ -337,21 +243,8 @@ export class SiteSpecView {
 
   requestSettings!: SiteRequestSettings;
 
-  keepsFilesOpen!: boolean;
-
-  usesPageCache!: boolean;
-
-  cachesLinks!: boolean;
-
-  allowsShell!: boolean;
-
-  allowsDirectSmtp!: boolean;
-
   @ApiProperty({ type: SiteCertificateView, nullable: true })
   certificate!: SiteCertificateView | null;
-
-  @ApiProperty({ enum: HTTPS_MODES, enumName: 'HttpsMode' })
-  automaticHttps!: HttpsMode;
 
   @ApiProperty({ enum: SITE_STATES, enumName: 'SiteState' })
   state!: SiteState;

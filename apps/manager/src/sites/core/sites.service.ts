@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { domainToASCII } from 'node:url';
 import { Injectable } from '@nestjs/common';
 import { actions, advise, DomainError } from '#libs/errors';
-import { kindOf } from '#libs/kinds';
+import { kindOf, mergeSiteSettings, pickSiteSettings } from '#libs/kinds';
 import { readDomain, servedNames, shownDomain } from '#libs/sites';
 import type { EntityManager } from 'typeorm';
 import { findAccount } from '../../accounts/model/account.js';
@@ -92,36 +92,26 @@ const mark = (secret: string | null): string | null =>
   secret === null ? null : `sealed ${createHash('sha256').update(secret).digest('hex').slice(0, 8)}`;
 
 function audited(site: SiteEntity): object {
-  const { name, tags, description, uid, domains, storeId, quotaBytes, quotaFiles, virtualIp, php, state } = site;
+  const { name, tags, uid, domains, storeId, quotaBytes, virtualIp, state } = site;
   return {
     name,
     tags,
-    description,
     uid,
     domains: [...domains],
     storeId,
     quotaBytes,
-    quotaFiles,
     virtualIp,
-    php,
+    ...pickSiteSettings(site),
     accountId: site.accountId,
     isSuspendedWithAccount: site.isSuspendedWithAccount,
-    documentRoot: site.documentRoot,
-    usesApache: site.usesApache,
     phpSettings: site.phpSettings,
     limits: site.limits,
     requestSettings: site.requestSettings,
     state,
     stoppedByGrant: site.stoppedByGrant,
-    keepsFilesOpen: site.keepsFilesOpen,
-    usesPageCache: site.usesPageCache,
-    cachesLinks: site.cachesLinks,
-    allowsShell: site.allowsShell,
-    allowsDirectSmtp: site.allowsDirectSmtp,
     certificate: site.certificate,
     certificateKey: mark(site.certificateKey),
     redirectsToHttps: site.redirectsToHttps,
-    automaticHttps: site.automaticHttps,
   };
 }
 
@@ -402,20 +392,11 @@ export class SitesService {
     if (written !== undefined) {
       Object.assign(site, await this.rows.certified(written, site, site.domains, '/spec/certificate'));
     }
-    site.automaticHttps = spec.automaticHttps ?? site.automaticHttps;
     assertQuotaFits(spec, this.usage.readBySite(site.storeId).get(site.name), site);
-    site.description = spec.description ?? site.description;
     site.quotaBytes = spec.quotaBytes ?? site.quotaBytes;
-    site.quotaFiles = spec.quotaFiles ?? site.quotaFiles;
-    site.php = spec.php ?? site.php;
     await assertServable(this.reports, site, spec, '');
-    Object.assign(site, mergePhpSpec(site, spec));
+    Object.assign(site, mergeSiteSettings(site, spec), mergePhpSpec(site, spec));
     site.requestSettings = mergeRequestSettings(site.requestSettings, spec.requestSettings, site.domains, '');
-    site.keepsFilesOpen = spec.keepsFilesOpen ?? site.keepsFilesOpen;
-    site.usesPageCache = spec.usesPageCache ?? site.usesPageCache;
-    site.cachesLinks = spec.cachesLinks ?? site.cachesLinks;
-    site.allowsShell = spec.allowsShell ?? site.allowsShell;
-    site.allowsDirectSmtp = spec.allowsDirectSmtp ?? site.allowsDirectSmtp;
     if (spec.state !== undefined) changeState(actor, site, spec.state);
   }
 }

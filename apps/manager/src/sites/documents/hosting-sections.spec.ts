@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { DEFAULT_SITE_SETTINGS } from '#libs/kinds';
 import { documentSections } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
@@ -48,16 +49,12 @@ const site = (name: string, change: Partial<SiteEntity> = {}): SiteEntity =>
     domains: [`${name}.example`],
     storeId: idOf('main'),
     quotaBytes: 0,
-    quotaFiles: 0,
-    php: true,
+    ...DEFAULT_SITE_SETTINGS,
+    cachesLinks: false,
     certificate: null,
     certificateKey: null,
     redirectsToHttps: false,
-    documentRoot: '',
-    usesApache: false,
     requestSettings: {},
-    allowsShell: false,
-    allowsDirectSmtp: false,
     phpSettings: {},
     limits: {},
     state: 'active',

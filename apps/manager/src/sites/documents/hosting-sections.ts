@@ -12,8 +12,10 @@ import {
   type SiteCopy,
   type SitesSection,
   type StoreDirectory,
+  toServedSettings,
 } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
+import { pickSiteSettings } from '#libs/kinds';
 import { servedNames } from '#libs/sites';
 import { findPrivateAddress, isOnPrivateNetwork } from '../../fleet/cluster/private-network.js';
 import type { ViewedMachine } from '../../fleet/machine-documents/cluster-view.js';
@@ -342,18 +344,15 @@ function servedSite(site: DocumentSite, state: ServedSite['state'], store: strin
     store,
     domains: servedNames(domains),
     state,
+    // A cached page would skip the address rules in the site's .htaccess files.
+    ...toServedSettings(site.usesApache ? { ...pickSiteSettings(site), usesPageCache: false } : site),
     php,
-    ...(site.documentRoot === '' ? {} : { documentRoot: site.documentRoot }),
     ...(site.hasShortTags ? { hasShortTags: true } : {}),
-    ...(site.usesApache ? { usesApache: true } : {}),
     ...(Object.keys(site.phpSettings).length === 0 ? {} : { phpSettings: site.phpSettings }),
     ...(Object.keys(selectNodeLimits(site.limits)).length === 0 ? {} : { limits: selectNodeLimits(site.limits) }),
     ...(Object.keys(site.requestSettings).length === 0 ? {} : { requestSettings: site.requestSettings }),
     ...(isOutside ? { isOutside } : {}),
-    ...(site.keepsFilesOpen ? { keepsFilesOpen: true } : {}),
     ...cacheFieldsOf(site),
-    ...(site.allowsShell ? { allowsShell: true } : {}),
-    ...(site.allowsDirectSmtp ? { allowsDirectSmtp: true } : {}),
     tls: isSecure
       ? { certificatePem: certificate, keyPem: certificateKey, redirect: site.redirectsToHttps }
       : (site.ownedFields?.tls ?? null),
@@ -365,9 +364,6 @@ function servedSite(site: DocumentSite, state: ServedSite['state'], store: strin
 function cacheFieldsOf(site: DocumentSite): Partial<ServedSite> {
   const { formerStore, pagesPurgedAt, phpRestartedAt, processesEndedAt } = site;
   return {
-    // A cached page would skip the address rules in the site's .htaccess files.
-    ...(site.usesPageCache && !site.usesApache ? { usesPageCache: true } : {}),
-    ...(site.cachesLinks ? { cachesLinks: true } : {}),
     ...(formerStore ? { formerStore } : {}),
     ...(pagesPurgedAt ? { pagesPurgedAt: pagesPurgedAt.toISOString() } : {}),
     ...(phpRestartedAt ? { phpRestartedAt: phpRestartedAt.toISOString() } : {}),

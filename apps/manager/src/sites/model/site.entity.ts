@@ -1,17 +1,14 @@
 import { Column, Entity } from 'typeorm';
 import type { PhpSettings, RequestSettings } from '#libs/contracts';
-import { TaggedEntity } from '../../platform/database/versioned.entity.js';
+import { SettingColumns } from './setting-columns.js';
 import type { AllSiteLimits } from './site-totals.js';
-import type { DomainOrigin, HttpsMode, SiteState } from './site.js';
+import type { DomainOrigin, SiteState } from './site.js';
 
 @Entity('site')
-export class SiteEntity extends TaggedEntity {
+export class SiteEntity extends SettingColumns {
   /** The name of the site's Linux user and directory. It never changes and is never reused. */
   @Column('text')
   name!: string;
-
-  @Column('text')
-  description!: string;
 
   @Column('int')
   uid!: number;
@@ -31,21 +28,8 @@ export class SiteEntity extends TaggedEntity {
   @Column('float8')
   quotaBytes!: number;
 
-  @Column('int')
-  quotaFiles!: number;
-
   @Column('text')
   virtualIp!: string;
-
-  @Column('boolean')
-  php!: boolean;
-
-  /** The directory below `html` that is served. Empty for `html` itself. */
-  @Column('text', { default: '' })
-  documentRoot!: string;
-
-  @Column('boolean', { default: false })
-  usesApache!: boolean;
 
   /** Whether `short_open_tag` is on unless a `.user.ini` turns it off. False for sites from before release 0.4. */
   @Column('boolean', { default: false })
@@ -60,17 +44,6 @@ export class SiteEntity extends TaggedEntity {
   /** The limits that differ from the defaults. */
   @Column('jsonb', { default: {} })
   limits!: Partial<AllSiteLimits>;
-
-  @Column('boolean', { default: false })
-  keepsFilesOpen!: boolean;
-
-  /** The owner's choice. The nodes do not use the cache while the site uses Apache. */
-  @Column('boolean', { default: false })
-  usesPageCache!: boolean;
-
-  /** False for sites from before release 0.4, whose deployments may rely on PHP following a changed link. */
-  @Column('boolean', { default: false })
-  cachesLinks!: boolean;
 
   /** The name of the store that the site was on at the upgrade to release 0.4. It never changes. Null for newer sites. */
   @Column('text', { nullable: true })
@@ -87,14 +60,6 @@ export class SiteEntity extends TaggedEntity {
   @Column('timestamptz', { nullable: true })
   processesEndedAt!: Date | null;
 
-  /** Whether the site's owner may use SSH and run commands. Only operators change this. */
-  @Column('boolean', { default: false })
-  allowsShell!: boolean;
-
-  /** Whether the site may connect to port 25 past its mail limit. Only operators change this. */
-  @Column('boolean', { default: false })
-  allowsDirectSmtp!: boolean;
-
   /** In PEM format: the site's certificate first, then the intermediate certificates. */
   @Column('text', { nullable: true })
   certificate!: string | null;
@@ -105,9 +70,6 @@ export class SiteEntity extends TaggedEntity {
 
   @Column('boolean')
   redirectsToHttps!: boolean;
-
-  @Column('text', { default: 'enabled' })
-  automaticHttps!: HttpsMode;
 
   @Column('text')
   state!: SiteState;

@@ -1,3 +1,5 @@
+import type { SiteSettingValues } from '#libs/kinds';
+
 /**
  * `suspended`: visitors get a page that says so. `archived`: the site is deleted, but its files are kept until it is
  * purged.
@@ -5,10 +7,7 @@
 export const SITE_STATES = ['active', 'suspended', 'archived'] as const;
 export type SiteState = (typeof SITE_STATES)[number];
 
-/** `redirect` is like `enabled`, and also redirects HTTP to HTTPS for the names that have a certificate. */
-export const HTTPS_MODES = ['enabled', 'redirect', 'disabled'] as const;
-
-export type HttpsMode = (typeof HTTPS_MODES)[number];
+export type HttpsMode = SiteSettingValues['automaticHttps'];
 
 /** How a site got an unproven domain: its owner added it, or a billing system ordered it. */
 export type DomainOrigin = 'customer' | 'order';

@@ -7,20 +7,16 @@ import type { SiteLimitsSpec, SitePhpSettings } from './site-php.dto.js';
 
 /** The columns of a site that say how its PHP runs. They hold only what differs from the defaults. */
 export interface PhpColumns {
-  readonly documentRoot: string;
-  readonly usesApache: boolean;
   readonly phpSettings: PhpSettings;
   readonly limits: Partial<AllSiteLimits>;
 }
 
 interface WrittenPhp {
-  readonly documentRoot?: string;
-  readonly usesApache?: boolean;
   readonly phpSettings?: SitePhpSettings;
   readonly limits?: SiteLimitsSpec;
 }
 
-export const DEFAULT_PHP_COLUMNS: PhpColumns = { documentRoot: '', usesApache: false, phpSettings: {}, limits: {} };
+export const DEFAULT_PHP_COLUMNS: PhpColumns = { phpSettings: {}, limits: {} };
 
 function mergeFields(present: object, written: object | undefined): [string, unknown][] {
   const given = Object.entries(written ?? {}).filter(([, value]) => value !== undefined);
@@ -33,8 +29,6 @@ export function mergePhpSpec(present: PhpColumns, written: WrittenPhp): PhpColum
     ([name, value]) => value !== ALL_DEFAULT_LIMITS[name as keyof AllSiteLimits],
   );
   return {
-    documentRoot: written.documentRoot ?? present.documentRoot,
-    usesApache: written.usesApache ?? present.usesApache,
     phpSettings: Object.fromEntries(settings),
     limits: Object.fromEntries(limits),
   };

@@ -1,13 +1,7 @@
 import { applyDecorators } from '@nestjs/common';
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { IsBoolean, IsInt, Matches, Max, Min } from 'class-validator';
-import {
-  DOCUMENT_ROOT_PATTERN,
-  PHP_SETTING_RANGES,
-  PHP_VERSION_PATTERN,
-  SITE_LIMIT_NAMES,
-  type SiteLimitName,
-} from '#libs/contracts';
+import { PHP_SETTING_RANGES, PHP_VERSION_PATTERN, SITE_LIMIT_NAMES, type SiteLimitName } from '#libs/contracts';
 import { Nullable, Optional } from '../../platform/http/bodies/text.js';
 import { ALL_DEFAULT_LIMITS, ALL_LIMIT_RANGES, type AllSiteLimits } from '../model/site-totals.js';
 
@@ -27,15 +21,6 @@ function IsLimit(name: keyof AllSiteLimits): PropertyDecorator {
   });
   return applyDecorators(documented, Optional(), IsInt(), Min(min), Max(max));
 }
-
-export const IsDocumentRoot = (): PropertyDecorator =>
-  applyDecorators(
-    ApiPropertyOptional({ default: '', example: 'public' }),
-    Optional(),
-    Matches(new RegExp(`^$|${DOCUMENT_ROOT_PATTERN.source}`), {
-      message: 'must be a directory below html, such as public or app/web, of letters, digits and . _ -',
-    }),
-  );
 
 /** An omitted setting stays as it is. Null resets a setting to its default, which for most is in the node's `php.ini`. */
 export class SitePhpSettings {

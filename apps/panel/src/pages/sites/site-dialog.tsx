@@ -2,6 +2,7 @@ import { Checkbox } from '@patternfly/react-core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import { DEFAULT_SITE_SETTINGS, SITE_SETTINGS } from '#libs/kinds';
 import { useOwnAccount } from '../../api/accounts.js';
 import { answerOf, api } from '../../api/client.js';
 import { storesQuery } from '../../api/hosting.js';
@@ -17,6 +18,7 @@ import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
 import { createSite, type NewSite, type SavedSite } from './new-site.js';
 import { Missing, useMissing } from './prerequisites.js';
+import { useSiteSettings } from './use-site-settings.js';
 import { DEFAULT_WORDPRESS, isComplete, WordpressFields, type WordpressChoice } from './wordpress/wordpress.js';
 
 const t = texts.sites;
@@ -42,10 +44,11 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
   const [quota, setQuota] = useState(
     site === null || site.spec.quotaBytes === 0 ? '' : String(site.spec.quotaBytes / GIB),
   );
-  const [files, setFiles] = useState(site === null || site.spec.quotaFiles === 0 ? '' : String(site.spec.quotaFiles));
-  const [php, setPhp] = useState(site?.spec.php ?? true);
-  const [keepsFilesOpen, setKeepsFilesOpen] = useState(site?.spec.keepsFilesOpen ?? false);
-  const [automaticHttps, setAutomaticHttps] = useState(site?.spec.automaticHttps ?? 'enabled');
+  const [php, setPhp] = useState(site?.spec.php ?? DEFAULT_SITE_SETTINGS.php);
+  const settings = useSiteSettings('site', site);
+  const [automaticHttps, setAutomaticHttps] = useState(
+    site?.spec.automaticHttps ?? DEFAULT_SITE_SETTINGS.automaticHttps,
+  );
   const [extras, setExtras] = useState({ hasDatabase: false, hasUploadAccount: false });
   const [wordpress, setWordpress] = useState<WordpressChoice | null>(null);
   const hasDatabase = extras.hasDatabase || wordpress !== null;
@@ -66,12 +69,12 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
   // Without a quota, a new site in an account gets a share of the account's disk space.
   const sendsQuota = (mayShare || hasDiskLimit) && (site !== null || quota.trim() !== '');
   const common = {
+    ...settings.spec,
     domains: listOf(domains),
     php,
-    keepsFilesOpen,
     automaticHttps,
     ...(sendsQuota && quotaBytes !== null ? { quotaBytes } : {}),
-    ...(mayShare ? { quotaFiles: Number(files), account: account.trim() || null } : {}),
+    ...(mayShare ? { account: account.trim() || null } : {}),
     ...(mayShare && virtualIp !== '' ? { virtualIp } : {}),
   };
   const { dialog, patchOf } = useTwoEditors(site, { spec: common });
@@ -166,27 +169,12 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
         help={texts.https.modeHelp}
         value={automaticHttps}
         onChange={setAutomaticHttps}
-        options={(['enabled', 'redirect', 'disabled'] as const).map((mode) => [mode, texts.https.modes[mode]] as const)}
+        options={SITE_SETTINGS.automaticHttps.choices.map((mode) => [mode, texts.https.modes[mode]] as const)}
       />
       {missing.authority && automaticHttps !== 'disabled' && !site?.spec.certificate && <Missing what="authority" />}
       <MoreSettings>
-        <Checkbox
-          id="site-open-files"
-          label={t.keepsFilesOpen}
-          description={t.keepsFilesOpenHelp}
-          isChecked={keepsFilesOpen}
-          onChange={(_event, checked) => setKeepsFilesOpen(checked)}
-        />
-        {mayShare && (
-          <TextField
-            label={t.quotaFiles}
-            help={t.quotaFilesHelp}
-            type="number"
-            value={files}
-            onChange={setFiles}
-            pointer="/spec/quotaFiles"
-          />
-        )}
+        {settings.switches}
+        {settings.inputs}
         {mayShare && (
           <TextField
             label={texts.accounts.siteAccount}

@@ -135,9 +135,6 @@ export const hosting = {
     store: 'Store',
     php: 'PHP',
     phpOn: 'PHP scripts are executed',
-    keepsFilesOpen: 'Keep files open',
-    keepsFilesOpenHelp:
-      'This speeds up a busy site. Use it only if files are replaced by renaming, as rsync does, and the site does not update itself.',
     phpOff: 'Static files only',
     certificate: 'Certificate',
     noCertificate: 'None: HTTP only',
@@ -159,9 +156,6 @@ export const hosting = {
     userIs: (name: string, uid: number) => `${name} (${uid}), /srv/www/${name}`,
     quotaGib: 'Quota in GiB',
     quotaHelp: 'Leave empty for no quota.',
-    quotaFiles: 'File limit',
-    quotaFilesHelp:
-      'The most files and directories that the site may have. Leave empty to allow most of what the store has free.',
     defaultStore: 'Default store',
     firstIp: 'First virtual IP',
     addTitle: 'Add a site',

@@ -5,8 +5,6 @@ export const sitePhp = {
     changeTitle: (site: string) => `PHP settings of ${site}`,
     changeLimits: 'Change limits…',
     limitsTitle: (site: string) => `Limits of ${site}`,
-    documentRoot: 'Document root',
-    documentRootHelp: 'The directory below html that is served, such as public for Laravel. Empty serves html itself.',
     version: 'PHP version',
     newest: 'Newest installed',
     emptyIsDefault: 'An empty field uses the default.',
@@ -15,9 +13,6 @@ export const sitePhp = {
     openBasedirHelp:
       'The site’s sandbox already hides other sites and the server’s files. WordPress is much slower with this limit.',
     shown: 'Yes',
-    cachesLinks: 'Remember where symbolic links lead',
-    cachesLinksHelp:
-      'PHP is much faster with this. If a deployment changes a link below the document root, restart PHP afterwards.',
     links: 'Symbolic links',
     linksCached: 'Remembered until PHP restarts',
     linksFollowed: 'Checked on every request',
@@ -51,8 +46,6 @@ export const sitePhp = {
     },
     perNode: 'Limits apply on each app server separately, except those on databases.',
     noLimit: 'No limit',
-    directSmtp: 'Direct connections to port 25',
-    directSmtpHelp: 'The site can then send any amount of mail as any sender. Allow this only if you trust its code.',
     notLimited: 'Allowed',
     reached: {
       memoryMegabytes: 'A process was killed at the memory limit',

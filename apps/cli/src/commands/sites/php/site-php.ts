@@ -8,8 +8,6 @@ const DEFAULT = 'default';
 type Setting<T> = T | typeof DEFAULT;
 
 export interface PhpOptions {
-  readonly documentRoot?: string;
-  readonly apache?: boolean;
   readonly phpVersion?: string;
   readonly phpMemory?: Setting<number>;
   readonly phpUpload?: Setting<number>;
@@ -19,13 +17,11 @@ export interface PhpOptions {
   readonly phpSessions?: Setting<number>;
   readonly phpErrors?: boolean;
   readonly phpOpenBasedir?: boolean;
-  readonly phpLinkCache?: boolean;
   readonly maxMemory?: number;
   readonly maxCpu?: number;
   readonly maxProcesses?: number;
   readonly maxWorkers?: number;
   readonly maxMails?: number;
-  readonly directSmtp?: boolean;
   readonly maxDatabases?: number;
   readonly maxDatabaseConnections?: number;
 }
@@ -35,15 +31,10 @@ const orDefault =
   (text: string): Setting<number> =>
     text === DEFAULT ? DEFAULT : parse(text);
 
-/** Adds the flags for a site's document root, PHP settings and limits. */
+/** Adds the flags for a site's PHP settings and limits. */
 export const withPhpFlags = (command: Command): Command =>
   command
-    .option('--document-root <directory>', 'the directory below html that is served, such as public; . for html')
-    .option('--apache', 'serve the site with Apache behind nginx, which applies its .htaccess files')
-    .option('--no-apache', 'serve the site with nginx alone')
     .optionsGroup('PHP:')
-    .option('--php', 'enable PHP')
-    .option('--no-php', 'disable PHP')
     .option('--php-version <version>', 'PHP version, such as 8.2, or "default" for the newest')
     .option('--php-memory <size>', 'memory_limit, such as 256M, or "default"', orDefault(megabytes))
     .option('--php-upload <size>', 'largest upload, such as 512M, or "default"', orDefault(megabytes))
@@ -55,19 +46,12 @@ export const withPhpFlags = (command: Command): Command =>
     .option('--no-php-errors', 'hide PHP errors from visitors')
     .option('--php-open-basedir', "limit PHP's file functions to the site's directory, which is slower")
     .option('--no-php-open-basedir', 'do not set open_basedir (the default on nodes with sandboxes)')
-    .option(
-      '--php-link-cache',
-      'let PHP remember where symbolic links lead, which is faster (the default for new sites)',
-    )
-    .option('--no-php-link-cache', 'make PHP follow a changed symbolic link without a restart')
     .optionsGroup('Limits:')
     .option('--max-memory <size>', 'memory of PHP and cron jobs on each node, such as 1G', megabytes)
     .option('--max-cpu <percent>', 'CPU time on each node; 100 is one core, 0 is no limit', wholeNumber)
     .option('--max-processes <count>', 'processes on each node', wholeNumber)
     .option('--max-workers <count>', 'simultaneous PHP requests on each node', wholeNumber)
     .option('--max-mails <count>', 'mail recipients per hour on each node', wholeNumber)
-    .option('--direct-smtp', 'let the site connect to port 25 of any server, past its mail limit')
-    .option('--no-direct-smtp', "redirect the site's connections to port 25 to the cluster's mail (the default)")
     .option('--max-databases <size>', 'total quota up to which the owner may add databases; 0 is no limit', megabytes)
     .option('--max-database-connections <count>', "connections of all the site's database users", wholeNumber);
 
@@ -78,18 +62,8 @@ function groupOf(name: string, values: Record<string, unknown>): object {
   return given.length === 0 ? {} : { [name]: Object.fromEntries(fields) };
 }
 
-export function phpSpecOf(
-  options: PhpOptions,
-): Pick<
-  Schemas['SiteSpecPatch'],
-  'documentRoot' | 'usesApache' | 'cachesLinks' | 'allowsDirectSmtp' | 'phpSettings' | 'limits'
-> {
-  const { documentRoot, apache, phpLinkCache, directSmtp } = options;
+export function phpSpecOf(options: PhpOptions): Pick<Schemas['SiteSpecPatch'], 'phpSettings' | 'limits'> {
   return {
-    ...(apache === undefined ? {} : { usesApache: apache }),
-    ...(phpLinkCache === undefined ? {} : { cachesLinks: phpLinkCache }),
-    ...(directSmtp === undefined ? {} : { allowsDirectSmtp: directSmtp }),
-    ...(documentRoot === undefined ? {} : { documentRoot: documentRoot.replace(/^\.$|(?<=.)\/$/, '') }),
     ...groupOf('phpSettings', {
       version: options.phpVersion,
       memoryLimitMegabytes: options.phpMemory,

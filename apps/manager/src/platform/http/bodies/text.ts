@@ -32,11 +32,11 @@ export const IsName = (options: ValidationOptions = {}): PropertyDecorator =>
   });
 
 /** One line of printable text: no control characters, no invisible ones. */
-export const IsLine = (max: number): PropertyDecorator =>
+export const IsLine = (max: number, options: ValidationOptions = {}): PropertyDecorator =>
   applyDecorators(
-    IsString(),
-    MaxLength(max),
-    Matches(LINE, { message: 'must be one line without control characters' }),
+    IsString(options),
+    MaxLength(max, options),
+    Matches(LINE, { ...options, message: 'must be one line without control characters' }),
   );
 
 /** The tags of an object: at most 50, without duplicates. */

@@ -1,6 +1,7 @@
 import { Alert, Card, CardBody, CardTitle, DescriptionList, Flex } from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import { SITE_SETTINGS } from '#libs/kinds';
 import { grantedSite } from '../../../api/hosting.js';
 import { useIsCustomer } from '../../../api/session.js';
 import { texts } from '../../../texts/index.js';
@@ -53,7 +54,7 @@ function Facts({
 }: Site): ReactElement {
   return (
     <DescriptionList isCompact isHorizontal isFluid>
-      <Fact term={t.documentRoot}>{`/srv/www/${name}/html/${documentRoot}`}</Fact>
+      <Fact term={SITE_SETTINGS.documentRoot.label}>{`/srv/www/${name}/html/${documentRoot}`}</Fact>
       {php && <Fact term={t.version}>{phpSettings.version ?? t.newest}</Fact>}
       {SETTING_NAMES.filter((setting) => php && setting in phpSettings).map((setting) => (
         <Fact key={setting} term={t.settings[setting]}>
@@ -68,7 +69,7 @@ function Facts({
           {(limit === 'cpuPercent' || limit === 'databaseMegabytes') && limits[limit] === 0 ? t.noLimit : limits[limit]}
         </Fact>
       ))}
-      {allowsDirectSmtp && <Fact term={t.directSmtp}>{t.notLimited}</Fact>}
+      {allowsDirectSmtp && <Fact term={SITE_SETTINGS.allowsDirectSmtp.label}>{t.notLimited}</Fact>}
     </DescriptionList>
   );
 }

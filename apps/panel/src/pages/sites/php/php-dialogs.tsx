@@ -8,6 +8,7 @@ import { texts } from '../../../texts/index.js';
 import { Choice } from '../../../ui/dialogs/choices.js';
 import { TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../../../ui/dialogs/form-dialog.js';
+import { useSiteSettings } from '../use-site-settings.js';
 import { useSiteChange } from './use-site-change.js';
 
 const t = texts.sitePhp;
@@ -62,12 +63,11 @@ function useNumbers<Name extends string>(names: readonly Name[], present: Partia
 /** Changes the document root and the PHP settings of a site. */
 export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
   const [present] = useState(site.spec.phpSettings);
-  const [documentRoot, setDocumentRoot] = useState(site.spec.documentRoot);
+  const settings = useSiteSettings('php', site);
   const [version, setVersion] = useState(present.version ?? '');
   const [displayErrors, setDisplayErrors] = useState(present.displayErrors ?? false);
   const [hadOpenBasedir] = useState(present.openBasedir ?? site.status.php.unsandboxedOn.length > 0);
   const [openBasedir, setOpenBasedir] = useState(hadOpenBasedir);
-  const [cachesLinks, setCachesLinks] = useState(site.spec.cachesLinks);
   const { changed, fieldOf } = useNumbers(SETTING_NAMES, present);
   const phpSettings = {
     ...changed,
@@ -76,16 +76,10 @@ export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
     ...(openBasedir === hadOpenBasedir ? {} : { openBasedir }),
   };
   const versions = [...new Set(['', ...site.status.php.versions, version])];
-  const spec = { documentRoot: documentRoot.trim(), cachesLinks, phpSettings };
+  const spec = { ...settings.spec, phpSettings };
   return (
     <SpecDialog site={site} title={t.changeTitle(site.title)} spec={spec} isFit onClose={onClose}>
-      <TextField
-        label={t.documentRoot}
-        help={t.documentRootHelp}
-        pointer="/spec/documentRoot"
-        value={documentRoot}
-        onChange={setDocumentRoot}
-      />
+      {settings.inputs}
       <Choice
         label={t.version}
         pointer="/spec/phpSettings/version"
@@ -97,13 +91,7 @@ export function PhpDialog({ site, onClose }: DialogProps): ReactElement {
       {SETTING_NAMES.map((name) => (
         <TextField key={name} label={t.settings[name]} pointer={`/spec/phpSettings/${name}`} {...fieldOf(name)} />
       ))}
-      <Checkbox
-        id="site-php-links"
-        label={t.cachesLinks}
-        description={t.cachesLinksHelp}
-        isChecked={cachesLinks}
-        onChange={(_event, checked) => setCachesLinks(checked)}
-      />
+      {settings.switches}
       <Checkbox
         id="site-php-errors"
         label={t.displayErrors}
@@ -141,13 +129,13 @@ export function ApacheDialog({ site, onClose }: DialogProps): ReactElement {
 /** Changes what a site may use on each node. */
 export function LimitsDialog({ site, onClose }: DialogProps): ReactElement {
   const { changed, fieldOf } = useNumbers(LIMIT_NAMES, site.spec.limits);
-  const [allowsDirectSmtp, setAllowsDirectSmtp] = useState(site.spec.allowsDirectSmtp);
+  const settings = useSiteSettings('limits', site);
   const isFit = !Object.values(changed).includes(null);
   return (
     <SpecDialog
       site={site}
       title={t.limitsTitle(site.title)}
-      spec={{ limits: changed, allowsDirectSmtp }}
+      spec={{ ...settings.spec, limits: changed }}
       isFit={isFit}
       onClose={onClose}
     >
@@ -162,13 +150,8 @@ export function LimitsDialog({ site, onClose }: DialogProps): ReactElement {
           {...fieldOf(name)}
         />
       ))}
-      <Checkbox
-        id="site-direct-smtp"
-        label={t.directSmtp}
-        description={t.directSmtpHelp}
-        isChecked={allowsDirectSmtp}
-        onChange={(_event, checked) => setAllowsDirectSmtp(checked)}
-      />
+      {settings.inputs}
+      {settings.switches}
     </SpecDialog>
   );
 }
