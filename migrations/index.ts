@@ -112,6 +112,7 @@ import { EndingAccess1800020000000 } from './1800020000000-ending-access.js';
 import { EndedProcesses1800050000000 } from './1800050000000-ended-processes.js';
 import { SiteRestores1800050100000 } from './1800050100000-site-restores.js';
 import { SiteDirectSmtp1800060000000 } from './1800060000000-site-direct-smtp.js';
+import { SiteSettingsHistory1800060001000 } from './1800060001000-site-settings-history.js';
 import { UnprovenDomains1800070000000 } from './1800070000000-unproven-domains.js';
 import { MailboxGenerations1800070001000 } from './1800070001000-mailbox-generations.js';
 import { BackupCredentials1800090000000 } from './1800090000000-backup-credentials.js';
@@ -236,6 +237,7 @@ export const MIGRATIONS = [
   EndedProcesses1800050000000,
   SiteRestores1800050100000,
   SiteDirectSmtp1800060000000,
+  SiteSettingsHistory1800060001000,
   UnprovenDomains1800070000000,
   MailboxGenerations1800070001000,
   BackupCredentials1800090000000,

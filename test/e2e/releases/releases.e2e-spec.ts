@@ -5,11 +5,13 @@ import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { readManagerConfig } from '#libs/config';
 import { reportStream } from '#libs/contracts';
+import { SITE_SETTING_LIST } from '#libs/kinds';
 import { backUpBeforeUpgrade } from '../../../apps/manager/src/manager-backup/before-upgrade.js';
 import { readHead } from '../../../apps/manager/src/manager-backup/file/backup-head.js';
 import { CommandEnvelopes } from '../../../apps/manager/src/fleet/commands/command-envelopes.js';
 import { init } from '../../../apps/manager/src/init/init.js';
 import { installedSite } from '../../../apps/manager/src/installation/site.js';
+import { snakeCase } from '../../../apps/manager/src/platform/database/snake-case-naming.js';
 import { MIGRATIONS } from '../../../migrations/index.js';
 import { AgentProcess } from '../harness/agent-process.js';
 import type { ApiClient } from '../harness/api-client.js';
@@ -121,6 +123,13 @@ describe.each(readdirSync(RELEASES))('compatibility with release %s', (name) => 
     const statement = `SELECT DISTINCT body @> '{"node_id": null, "public_address": null, "paired_with": null}' AS "isComplete"
       FROM configuration_object WHERE type = 'address'`;
     expect(await database.rows(statement)).toEqual([{ isComplete: true }]);
+  });
+
+  it('its revisions have every setting of a site, so an undo can take back the first change of one', async () => {
+    const columns = SITE_SETTING_LIST.map(([setting]) => snakeCase(setting));
+    const statement = `SELECT DISTINCT lacking.name FROM configuration_object, unnest($1::text[]) AS lacking (name)
+      WHERE type = 'site' AND NOT body ? lacking.name`;
+    expect(await database.rows(statement, [columns])).toEqual([]);
   });
 
   it.runIf(name === '0.3')(
