@@ -1,11 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { KNOWN_SECTIONS, servedSite } from '#libs/contracts';
-import { defaultOf, type FieldValue, SITE_SETTING_LIST, type SiteSetting } from '#libs/kinds';
+import { defaultOf, SITE_SETTING_LIST } from '#libs/kinds';
 import { optionsOf } from '../../../apps/cli/src/kinds/field-flags.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
 import { readServedSite } from '../harness/documents.js';
+import { chooseOtherValue } from '../harness/site-settings.js';
 import { runCli } from '../redundancy/command-line.js';
 
 const ONE_TIME = 'good for one login';
@@ -20,20 +21,6 @@ let cluster: TestCluster;
 let owner: ApiClient;
 let ownerId: string;
 let siteCount = 0;
-
-/** A valid value that is not the default. */
-function chooseOtherValue(setting: SiteSetting): FieldValue {
-  switch (setting.type) {
-    case 'boolean':
-      return !setting.default;
-    case 'integer':
-      return setting.default === setting.max ? setting.min : setting.max;
-    case 'choice':
-      return setting.choices.find((choice) => choice !== setting.default)!;
-    case 'text':
-      return setting.isList === true ? [setting.example] : setting.example;
-  }
-}
 
 async function createSite(spec: object = {}): Promise<Schemas['SiteView']> {
   siteCount += 1;
