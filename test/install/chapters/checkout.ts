@@ -23,7 +23,9 @@ export const checkout: Chapter = {
   isByName: true,
   async run({ grounds }) {
     const machine = await Machine.make('checkout', '10.77.0.4', grounds.base);
-    await machine.run('apt install --no-install-recommends postgresql redis-server ipvsadm iputils-arping libatomic1');
+    await machine.run(
+      'apt install --no-install-recommends postgresql redis-server ipvsadm iputils-arping libatomic1 publicsuffix',
+    );
     await copyFile(process.execPath, machine.file('usr/local/bin/node'));
     await mustRun(host, ['git', 'clone', '--depth=1', `file://${PROJECT}`, machine.file(DIRECTORY)], {
       timeoutMs: BUILD_LIMIT_MS,

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { AcmeError } from '#libs/acme';
+import { PublicSuffixes } from '../../sites/core/public-suffixes.js';
 import { findRefusedLimit, listRateLimits } from './rate-limits.js';
 import { findTurn, type Rank, spendTokens } from './token-buckets.js';
 
@@ -8,11 +9,12 @@ const HOUR_MS = 3_600_000;
 const UNSET = { ordersPerThreeHours: 0, certificatesPerDomain: 0 };
 const LETS_ENCRYPT = { directoryUrl: 'https://acme-v02.api.letsencrypt.org/directory', ...UNSET };
 const NAMES = ['shop.co.uk', '*.shop.co.uk', 'a.b.hosting.example'];
+const SUFFIXES = new PublicSuffixes('co.uk');
 const ORDERS = { size: 300, periodMs: 3 * HOUR_MS };
 
 describe(listRateLimits.name, () => {
   const listSizes = (settings: typeof LETS_ENCRYPT): string[] =>
-    listRateLimits(settings, NAMES)
+    listRateLimits(settings, NAMES, SUFFIXES)
       .filter(({ kind }) => kind !== 'failures')
       .map(({ kind, domain = kind, size }) => `${domain} ${size}`);
 
@@ -37,7 +39,7 @@ describe(findRefusedLimit.name, () => {
     ['Quota exceeded for a.b.hosting.example.', undefined],
   ])('for "%s" pauses %s', (message, key) => {
     const refusal = new AcmeError(message, { type: 'rateLimited' });
-    expect(findRefusedLimit(refusal, listRateLimits(LETS_ENCRYPT, NAMES))?.key).toBe(key);
+    expect(findRefusedLimit(refusal, listRateLimits(LETS_ENCRYPT, NAMES, SUFFIXES))?.key).toBe(key);
   });
 });
 

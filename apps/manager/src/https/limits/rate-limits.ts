@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { AcmeError, listWords } from '#libs/acme';
 import type { KindOf, SpecOf } from '#libs/kinds';
 import { shownDomain } from '#libs/sites';
-import { publicSuffixes, withParents } from '../../sites/core/public-suffixes.js';
+import { type PublicSuffixes, publicSuffixes, withParents } from '../../sites/core/public-suffixes.js';
 
 // The limits have the form of Let's Encrypt's: https://letsencrypt.org/docs/rate-limits/
 
@@ -34,18 +34,22 @@ export interface RateLimit {
 }
 
 /** For a CA, a provider's suffix such as `github.io` counts like `co.uk`. */
-function findRegisteredDomain(name: string): string {
+function findRegisteredDomain(name: string, suffixes: PublicSuffixes): string {
   const names = withParents(name.replace(/^\*\./, ''));
-  return names[names.findIndex((one) => publicSuffixes().isShared(one)) - 1] ?? names[0] ?? name;
+  return names[names.findIndex((one) => suffixes.isShared(one)) - 1] ?? names[0] ?? name;
 }
 
 /** Lists the limits that an order for these names is subject to. */
-export function listRateLimits(settings: LimitSettings, names: readonly string[]): RateLimit[] {
+export function listRateLimits(
+  settings: LimitSettings,
+  names: readonly string[],
+  suffixes: PublicSuffixes = publicSuffixes(),
+): RateLimit[] {
   const isLetsEncrypt = new URL(settings.directoryUrl).hostname === LETS_ENCRYPT.host;
   const choose = (own: number, published: number): number => (own > 0 ? own : isLetsEncrypt ? published : Infinity);
   const orders = choose(settings.ordersPerThreeHours, LETS_ENCRYPT.orders);
   const perDomain = choose(settings.certificatesPerDomain, LETS_ENCRYPT.certificatesPerDomain);
-  const domains = names.map(findRegisteredDomain);
+  const domains = names.map((name) => findRegisteredDomain(name, suffixes));
   return [
     {
       kind: 'orders',

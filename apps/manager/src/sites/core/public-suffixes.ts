@@ -1,11 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { domainToASCII } from 'node:url';
+import { DomainError } from '#libs/errors';
 
 /** The Public Suffix List, as installed and kept up to date by Debian's package publicsuffix. */
 const LIST_FILE = '/usr/share/publicsuffix/public_suffix_list.dat';
 const PRIVATE_SECTION = '===BEGIN PRIVATE DOMAINS===';
-/** The most common suffixes, for a host without the list. */
-const COMMON_SUFFIX = /^(co|com|org|net|ac|gov|edu|or|ne|go|gob|nom|me|ltd)\.[a-z]{2}$/;
 
 /** The domain and all domains above it, the longest first. */
 export const withParents = (domain: string): string[] =>
@@ -21,16 +20,15 @@ export class PublicSuffixes {
   private readonly registries: ReadonlySet<string>;
   private readonly providers: ReadonlySet<string>;
 
-  constructor(file: string = LIST_FILE) {
-    const [registries = '', providers = ''] = existsSync(file) ? readFileSync(file, 'utf8').split(PRIVATE_SECTION) : [];
+  constructor(list: string) {
+    const [registries = '', providers = ''] = list.split(PRIVATE_SECTION);
     this.registries = parseRules(registries);
     this.providers = parseRules(providers);
   }
 
   /** Whether the domain is a suffix that nobody owns, such as `co.uk`. */
   isRegistry(domain: string): boolean {
-    if (!domain.includes('.')) return true;
-    return this.registries.size === 0 ? COMMON_SUFFIX.test(domain) : matches(this.registries, domain);
+    return !domain.includes('.') || matches(this.registries, domain);
   }
 
   /**
@@ -53,7 +51,15 @@ function matches(rules: ReadonlySet<string>, domain: string): boolean {
   return rules.has(domain) || rules.has(`*.${domain}`) || rules.has(domain.replace(/^[^.]+/, '*'));
 }
 
+/** Without the list, a customer could claim a whole suffix such as `co.uk`, so nothing is decided without it. */
+export function readPublicSuffixes(file: string): PublicSuffixes {
+  if (existsSync(file)) return new PublicSuffixes(readFileSync(file, 'utf8'));
+  throw new DomainError('unavailable', `The manager cannot check domains, because ${file} is missing.`, {
+    hint: "Install the package publicsuffix on the manager's host.",
+  });
+}
+
 let loaded: PublicSuffixes | undefined;
 
 /** Loads the list on first use. */
-export const publicSuffixes = (): PublicSuffixes => (loaded ??= new PublicSuffixes());
+export const publicSuffixes = (): PublicSuffixes => (loaded ??= readPublicSuffixes(LIST_FILE));

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { PublicSuffixes, publicSuffixes } from './public-suffixes.js';
+import { PublicSuffixes, publicSuffixes, readPublicSuffixes } from './public-suffixes.js';
 
 describe(PublicSuffixes.name, () => {
   it.each([
@@ -13,8 +13,9 @@ describe(PublicSuffixes.name, () => {
     expect(publicSuffixes().registeredDomain(domain)).toBe(registered);
   });
 
-  it('knows common suffixes without the list', () => {
-    const suffixes = new PublicSuffixes('/nonexistent');
-    expect(['co.uk', 'com.au', 'shop.uk'].map((domain) => suffixes.isRegistry(domain))).toEqual([true, true, false]);
+  it('names the package if the list is missing', () => {
+    expect(() => readPublicSuffixes('/nonexistent')).toThrow(
+      expect.objectContaining({ code: 'unavailable', hint: expect.stringContaining('publicsuffix') as string }),
+    );
   });
 });
