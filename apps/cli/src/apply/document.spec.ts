@@ -17,6 +17,11 @@ describe(readDocuments.name, () => {
     expect(readDocuments([{ name: 'a.yaml', text }]).map(({ identity }) => identity)).toEqual(['west', 'east']);
   });
 
+  it('names a no-break space as the cause of a syntax error', () => {
+    const read = () => readDocuments([{ name: 'a.yaml', text: 'kind:\u00A0policy\nname: west\n' }]);
+    expect(read).toThrow(expect.objectContaining({ lines: [expect.stringContaining('no-break space')] }));
+  });
+
   it('refuses damaged characters in values, but not in comments', () => {
     const faultsOf = (text: string): readonly string[] => {
       try {

@@ -24,6 +24,8 @@ export interface SourceText {
   readonly isDamaged?: boolean;
 }
 
+const NO_BREAK_SPACE = 'The line has a no-break space, as in text from a web page. Replace it with a space.';
+
 /** Reads all documents of all files. Throws one error that lists every fault. */
 export function readDocuments(sources: readonly SourceText[]): SourceDocument[] {
   const faults: DocumentFault[] = [];
@@ -60,7 +62,8 @@ function documentsOf({ name, text, isDamaged = false }: SourceText, faults: Docu
   const found: SourceDocument[] = [];
   for (const document of attempt(() => parseYaml(text, lines)) ?? []) {
     for (const error of document.errors) {
-      faults.push({ place: placeOf(error.pos[0]), pointer: '', message: error.message, hint: 'Fix the YAML.' });
+      const hint = text.slice(error.pos[0]).split('\n', 1).join().includes('\u00A0') ? NO_BREAK_SPACE : 'Fix the YAML.';
+      faults.push({ place: placeOf(error.pos[0]), pointer: '', message: error.message, hint });
     }
     if (isDamaged) faults.push(...damageIn(document, placeOf));
     if (document.errors.length > 0 || document.contents === null) continue;
