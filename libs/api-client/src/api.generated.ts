@@ -6231,7 +6231,7 @@ export interface components {
              * @description With `repeat-with`: a query parameter, or a field of the body.
              * @enum {string}
              */
-            parameter?: "acceptOutage" | "acceptRemovals" | "acceptWarnings" | "code" | "confirm" | "confirmBlastRadius" | "createAddress" | "force" | "ignoreCapacity" | "insistOnAddresses" | "skipFaultyLines" | "step" | "thenDelete";
+            parameter?: "acceptOutage" | "acceptRemovals" | "acceptWarnings" | "code" | "confirm" | "confirmBlastRadius" | "createAddress" | "encoding" | "force" | "ignoreCapacity" | "insistOnAddresses" | "skipFaultyLines" | "step" | "thenDelete";
             /** @description With `repeat-with`. */
             value?: string | boolean;
             /**

@@ -24,3 +24,4 @@ export {
   SERVER_UNAVAILABLE,
   toOwnerError,
 } from './owner-messages.js';
+export { ENCODING_ADVICE } from './encoding-advice.js';

@@ -34,6 +34,7 @@ export const REMEDY_PARAMETERS = {
   confirm: 'query',
   confirmBlastRadius: 'query',
   createAddress: 'body',
+  encoding: 'body',
   force: 'query',
   ignoreCapacity: 'body',
   insistOnAddresses: 'query',

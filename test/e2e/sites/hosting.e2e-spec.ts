@@ -58,11 +58,11 @@ async function join(name: string, role: 'storage' | 'app-server' | 'director', a
   machines.push({ machine, redis });
   await machine.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') told.set(machine.id, (payload as { state: MachineState }).state);
-    if (type === 'site.import') return takeIn(payload as SiteImport, (how) => machine.answer(redis, commandId, how));
-    if (type === 'import.examine' && lacksEncoding(payload as ImportQuestion)) {
+    if (['import.examine', 'site.import'].includes(type) && lacksEncoding(payload as ImportQuestion)) {
       const error = { code: 'encoding-required', message: 'A name is not UTF-8.' };
       return machine.answer(redis, commandId, { outcome: 'refused', error });
     }
+    if (type === 'site.import') return takeIn(payload as SiteImport, (how) => machine.answer(redis, commandId, how));
     const result =
       type === 'health.trial'
         ? triedBy(payload as CheckTrial)
@@ -372,6 +372,11 @@ describe('the reports of nodes on stores and sites', () => {
       expect(problemOf(await admin.post(route, body)).detail).toContain('too old to accept an encoding');
     await report({ 'filer-1': { ...kept(GIB, 70 * GIB), agentVersion: '0.5.0' } });
     expect(problemOf(await admin.post(`${path}/examine`, { source: 'shop.zip' })).code).toBe('encoding-required');
+    expect((await admin.post(path, { source: 'shop.zip' }, { prefer: 'wait=20' })).body).toMatchObject({
+      operation: {
+        error: { code: 'encoding-required', hint: expect.stringContaining('"encoding": "cp850"') as string },
+      },
+    });
     expect((await admin.post(`${path}/examine`, body)).status).toBe(200);
     await admin.post(path, body, { prefer: 'wait=20' });
     expect(taken.at(-1)).toMatchObject(body);

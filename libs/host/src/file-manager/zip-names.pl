@@ -39,7 +39,7 @@ sub choose_name_options {
     my $options = 'zip:hdrcharset=' . ($WINDOWS_CHARSETS{$encoding} // uc $encoding);
     # An archive that cannot be listed at all is damaged, which unpacking reports.
     return $options if list_entries(sub { }, $archive, "--options=$options") || !list_entries(sub { }, $archive);
-    refuse_for_encoding("The names in $title are not valid in $encoding. Choose another encoding.");
+    refuse_for_encoding("The names in $title are not valid in $encoding.");
   }
   my ($invalid, $is_decomposed);
   list_entries(sub {
@@ -48,8 +48,8 @@ sub choose_name_options {
     utf8::decode($name);
     $is_decomposed ||= $name =~ /\p{NFC_Quick_Check=Maybe}/;
   }, $archive);
-  refuse_for_encoding('The name ' . substr($invalid, 0, 200) . " in $title is not UTF-8. Choose the encoding of the "
-      . 'computer that made the archive, such as cp850 for Windows in Western Europe.') if defined $invalid;
+  refuse_for_encoding('The name ' . substr($invalid, 0, 200) . " in $title is not UTF-8, and its encoding is unknown.")
+    if defined $invalid;
   # macOS writes "ü" as two characters, which no URL would match. bsdtar composes the names that it converts. With this
   # option for all archives, it would refuse those of WinRAR, which have each name both in a code page and in UTF-8.
   return $is_decomposed ? 'zip:hdrcharset=UTF-8' : '';

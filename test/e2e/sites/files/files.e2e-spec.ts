@@ -274,7 +274,9 @@ describe('archives', () => {
   it('reads the backslashes and the code page of a ZIP archive from Windows', async () => {
     const asWindows = String.raw`s/d_l_o/d\\l\x82o/g; s/(PK\x01\x02.)\x03/$1\0/gs`;
     await shell(`echo x > d_l_o; bsdtar -caf a.zip d_l_o; perl -0777 -pi -e '${asWindows}' a.zip`);
-    expect(await directorate(host.owner, 'files', 'unpack', 'shop', 'a.zip', 'html')).toMatch(/^1: .*is not UTF-8/);
+    expect(await directorate(host.owner, 'files', 'unpack', 'shop', 'a.zip', 'html')).toMatch(
+      /^1: .*is not UTF-8.*with --encoding cp850/s,
+    );
     expect(await directorate(host.owner, 'files', 'unpack', 'shop', 'a.zip', 'html', '--encoding', 'cp850')).toMatch(
       /^0:/,
     );

@@ -1,4 +1,5 @@
 import { type CommandOutcome, type CommandType, ownerFailure, UNKNOWN_BASE } from '#libs/contracts';
+import { ENCODING_ADVICE } from '#libs/errors';
 import type { OperationFailure } from '../../records/operations/operation.js';
 
 /** The result of an operation step, derived from the outcome of its command. */
@@ -41,6 +42,7 @@ export function failureOf(
     code: outcome === 'interrupted' ? 'interrupted' : (error?.code ?? 'command-failed'),
     message: `${machineName}: ${error?.message ?? `the command was ${outcome}`}`,
     hint: outcome === 'succeeded' ? null : isOfAnotherVersion ? OTHER_VERSION : hints[outcome],
+    ...(error?.code === 'encoding-required' && ENCODING_ADVICE),
     ...ownerFailure.safeParse(result).data,
   };
 }

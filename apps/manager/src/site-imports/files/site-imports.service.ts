@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { importAnswer, messagesVersionOf, ZIP_ENCODINGS_SINCE, type ZipEncoding } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, ENCODING_ADVICE, messageOf } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
@@ -154,6 +154,7 @@ function encodingFor({ name, report }: ReportingNode, encoding: ZipEncoding | un
 }
 
 function refusalOf(error: unknown): DomainError {
-  const needsEncoding = error instanceof QuestionFailed && error.failureCode === 'encoding-required';
-  return new DomainError(needsEncoding ? 'encoding-required' : 'conflict', messageOf(error), { cause: error });
+  if (error instanceof QuestionFailed && error.failureCode === 'encoding-required')
+    return new DomainError('encoding-required', error.message, { ...ENCODING_ADVICE, cause: error });
+  return new DomainError('conflict', messageOf(error), { cause: error });
 }

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { finished, Readable } from 'node:stream';
 import { FILE_LIMITS, type FileAnswer, fileAnswer, type FileRequest } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, ENCODING_ADVICE, messageOf } from '#libs/errors';
 import { readLine, relayBytes } from '#libs/pki';
 
 const PREPARE_MS = 20_000;
@@ -70,7 +70,7 @@ export class FileConnection {
       const answer = fileAnswer.parse(JSON.parse(await readLine(this.socket, FILE_LIMITS.lineBytes)));
       if (answer.refusal === undefined) return answer;
       const { code, message, needsEncoding } = answer.refusal;
-      if (needsEncoding === true) throw new DomainError('encoding-required', message);
+      if (needsEncoding === true) throw new DomainError('encoding-required', message, ENCODING_ADVICE);
       throw new DomainError(code, message, code === 'too-many-requests' ? { retryAfterSeconds: 1 } : {});
     } catch (error) {
       this.close();

@@ -37,6 +37,7 @@ const CHOICES: Readonly<Record<RemedyParameter, string | ((value: string | boole
   confirm: 'confirm it',
   confirmBlastRadius: 'confirm it',
   createAddress: 'let it be added with the service',
+  encoding: (value) => `select the encoding ${value}`,
   force: 'remove it by force',
   ignoreCapacity: 'drain anyway',
   insistOnAddresses: 'use it anyway',
