@@ -82,7 +82,7 @@ export function decidePoolState(policy: PoolPolicy, count: PoolCount, before: Be
   if (count.total === 0 && count.sorry === 0) {
     return decided('empty', 'No server gets traffic: every server is drained, disabled or has weight 0');
   }
-  // This is a kind of panic, because earlier managers and API clients know no further state.
+  // This is a kind of panic, because managers and API clients of release 0.4 know no further state.
   if (usesCachedPages)
     return decided('panic', `Visitors get only cached pages, from ${counted(cached, 'server')}: ${counts}`);
   if (!isEnough && count.sorry > 0) {

@@ -7,7 +7,7 @@ import { isBeingMoved } from '../shared/site-states.js';
 import type { StoreStates } from '../storage/store-states.js';
 import { until } from '../shared/until.js';
 
-/** The old store's node may be down, or have an agent of release 0.3, which never locks a copy. */
+/** The old store's node may be down, and then does not lock the copy. */
 const LOCK_SECONDS = 5;
 
 export interface OldCopiesOptions {

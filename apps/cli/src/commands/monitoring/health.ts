@@ -25,7 +25,6 @@ export function addHealth(program: Command, sessionOf: SessionOf): void {
     .action(async (options: { readonly check?: boolean }, command: Command) => {
       const session = sessionOf(command);
       const { body } = unwrap(await session.api.GET('/api/v1/health'));
-      // A manager before release 0.4 has no summary.
       const summary = session.printer.isBrief ? (await session.api.GET('/api/v1/health/summary')).data : undefined;
       session.printer.summary(body, renderHealth(body, summary));
       if (options.check !== true || body.state === 'up') return;

@@ -5,7 +5,6 @@ import { controlledQuery, type ControlledOptions, idempotent, reportChange } fro
 import { UsageError } from '../../exit-codes.js';
 import type { Session } from '../../session.js';
 import { generatePassword, installWordpress, provideArchive } from './wordpress/wordpress.js';
-import { listPublicAddresses } from './site-addresses.js';
 
 export interface WordpressOptions {
   /** The name of the archive. */
@@ -43,7 +42,7 @@ export async function addSiteWithExtras(
     if (uploadAccount !== null) {
       const { name, password } = uploadAccount;
       printer.note(
-        `SFTP: host ${listPublicAddresses(site).join(' or ')}, port ${SFTP_PORT}, user ${site.name}.${name}, password ${password}`,
+        `SFTP: host ${site.status.publicAddresses.join(' or ')}, port ${SFTP_PORT}, user ${site.name}.${name}, password ${password}`,
       );
     }
   }

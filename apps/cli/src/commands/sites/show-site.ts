@@ -5,7 +5,6 @@ import { KindRequests } from '../../kinds/kind-requests.js';
 import { megabytesText, sizeText } from '../../output/sizes.js';
 import { listAvailability, renderRows, type Row } from '../../output/summary.js';
 import type { Session } from '../../session.js';
-import { listPublicAddresses } from './site-addresses.js';
 
 type Site = Schemas['SiteView'];
 
@@ -26,7 +25,7 @@ export async function showSite(session: Session, site: Site): Promise<void> {
     ['Description', spec.description],
     ['Account', spec.account],
     ...listStates(site),
-    ['Address', listPublicAddresses(site)],
+    ['Address', site.status.publicAddresses],
     ['HTTPS', describeHttps(site)],
     ['Disk', describeUsage(status.usedBytes, spec.quotaBytes)],
     ['Store', status.move === null ? spec.store : `${spec.store}, moving to ${status.move.store}`],

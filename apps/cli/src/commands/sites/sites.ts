@@ -29,7 +29,6 @@ import { addVerify } from './verify.js';
 import { byteSize, sizeText } from '../../output/sizes.js';
 import { addWordpress } from './wordpress/wordpress.js';
 import { showSite } from './show-site.js';
-import { listPublicAddresses } from './site-addresses.js';
 
 type Site = Schemas['SiteView'];
 
@@ -40,7 +39,7 @@ const COLUMNS: readonly Column<Site>[] = [
   { heading: 'USED', cell: ({ status }) => sizeText(status.usedBytes) },
   { heading: 'QUOTA', cell: ({ spec }) => (spec.quotaBytes === 0 ? 'none' : sizeText(spec.quotaBytes)) },
   { heading: 'STORE', cell: ({ spec }) => spec.store },
-  { heading: 'ADDRESS', cell: listPublicAddresses },
+  { heading: 'ADDRESS', cell: ({ status }) => status.publicAddresses },
   { heading: 'FORECAST', cell: ({ status }) => status.forecast?.text ?? '' },
 ];
 

@@ -19,7 +19,13 @@ async function verify(
   const site = {
     id: 'shop',
     spec: { virtualIp: '127.0.0.1' },
-    status: { ...ofSite, certificate: null, automaticHttps: { state: https, reason: 'The CA is down.' } },
+    status: {
+      addresses: ['127.0.0.1'],
+      publicAddresses: ['127.0.0.1'],
+      ...ofSite,
+      certificate: null,
+      automaticHttps: { state: https, reason: 'The CA is down.' },
+    },
   };
   await verifyParts(session, site as never, 'shop.example').catch((error: unknown) => notes.push(messageOf(error)));
   return notes;

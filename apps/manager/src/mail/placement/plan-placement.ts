@@ -7,7 +7,7 @@ export interface PlacementFacts {
   readonly expectsStandby: boolean;
   readonly canHaveVoters: boolean;
   readonly hasQuorum: boolean;
-  /** False for an agent of release 0.3. */
+  /** False until the node has reported its sections. */
   supportsSingle(nodeId: string): boolean;
   /** False once the node has been removed from the cluster. */
   exists(nodeId: string): boolean;
