@@ -264,7 +264,7 @@ describe('SMS dispatch', () => {
     await field('Address').first().fill('10.99.0.5');
     await dialog().getByRole('button', { name: 'Save' }).click();
     await dialog().getByText('is in no network of sms-1').first().waitFor();
-    await dialog().getByText('“Server A” names sms-1, which has not finished joining. Send').waitFor();
+    await dialog().getByText('“Server A” names sms-1, which has not finished joining. Try again').waitFor();
     await expectFit(page, 'sms-pair-dialog');
     await field('Mode of A').selectOption('Full Data Sync');
     await save();

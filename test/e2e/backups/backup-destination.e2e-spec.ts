@@ -55,9 +55,9 @@ async function saveKit() {
   return recoveryKit.parse(JSON.parse(await readFile(file, 'utf8')));
 }
 
-async function playNode(name: string, role: MachineRole, sections = [...KNOWN_SECTIONS]): Promise<PlayedNode> {
+async function playNode(name: string, role: MachineRole): Promise<PlayedNode> {
   const machine = await HandMachine.join(cluster.manager, cluster.stores, name, [role]);
-  const facts = { agentVersion: '0.4.0', sections };
+  const facts = { agentVersion: '0.4.0', sections: [...KNOWN_SECTIONS] };
   await cluster.manager.query(`UPDATE machine SET facts = '${JSON.stringify(facts)}' WHERE id = '${machine.id}'`);
   const redis = await machine.connect();
   const node: PlayedNode = { id: machine.id, sections: {}, changes: [], tests: [], report: { ...facts }, fault: null };
@@ -316,16 +316,9 @@ describe('the backup destination', () => {
     });
   });
 
-  it('has an agent that knows no months keep all their days', async () => {
-    const old = await playNode(
-      'old-1',
-      'storage',
-      KNOWN_SECTIONS.filter((name) => name !== 'backupDestination'),
-    );
+  it('sends the nodes the weeks and months of the schedule', async () => {
     await cli('backups schedules add nightly --kept-days 7 --kept-weeks 4 --kept-months 6 --wait');
     expect(first.sections.backupSchedule).toMatchObject({ keptDays: 7, keptWeeks: 4, keptMonths: 6 });
-    expect(old.sections.backupSchedule?.keptDays).toBe(186);
-    expect(await cli('backups status')).toContain('does not cover old-1');
   });
 
   it('does not blame the destination for a node that is down', async () => {

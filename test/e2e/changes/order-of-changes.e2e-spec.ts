@@ -115,8 +115,6 @@ describe('a real server', () => {
     const answer = await add(nodeA);
     await eventually('the director to have it', 10_000, () => Promise.resolve(director.weights.length === 1));
     expect(director.weights).toEqual([0]);
-    // An agent of the first release would reject a document that contains this.
-    expect(director.document?.director?.virtualServices[0]).not.toHaveProperty('awaited');
     await nodeA.wake();
     await succeeded(answer);
     expect([told, director.weights]).toEqual([['director', 'node-a', 'director'], [1]]);

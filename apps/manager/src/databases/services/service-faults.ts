@@ -59,7 +59,7 @@ function nodeFaults(
       isJoining,
       field,
       `names ${machine.name}, which has not finished joining`,
-      'Send the request again after the node has joined.',
+      'Try again after the node has joined.',
     ),
     ...faultIf(
       rival !== undefined,
