@@ -10,7 +10,7 @@ import { readManagerConfig } from '#libs/config';
 import { type CommandEnvelope, KNOWN_SECTIONS } from '#libs/contracts';
 import { init } from '../../../apps/manager/src/init/init.js';
 import { installedSite } from '../../../apps/manager/src/installation/site.js';
-import { oldAgentsPermissionFile } from '../../../apps/manager/src/installation/upgrade.js';
+import { oldAgentsPermissionFile } from '../../../apps/manager/src/init/upgrade.js';
 import { backUpBeforeUpgrade } from '../../../apps/manager/src/manager-backup/before-upgrade.js';
 import { TestCluster } from '../harness/cluster.js';
 import { TestDatabase } from '../harness/database.js';

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { brotliDecompressSync } from 'node:zlib';
 import type { CaFiles } from '#libs/pki';
 import { OLDEST_PEER_RELEASE } from '#libs/contracts';
-import { oldAgentsPermissionFile } from '../../../apps/manager/src/installation/upgrade.js';
+import { oldAgentsPermissionFile } from '../../../apps/manager/src/init/upgrade.js';
 import { queueTls } from '../harness/queue-tls.js';
 import { Stores } from '../harness/stores.js';
 import { type NodeCertificate, reissueCertificate } from './rejuvenation.js';

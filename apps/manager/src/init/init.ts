@@ -10,7 +10,7 @@ import { refuseInterruptedRestore } from '../platform/database/interrupted-resto
 import { ensureSecretsKey } from '../platform/secrets/secret-cipher.js';
 import { ensureClusterPki } from '../fleet/certificates/cluster-pki.js';
 import { withConnection } from '../platform/database/one-connection.js';
-import { oldAgentsPermissionFile, refuseUpgradeWithOldAgents } from '../installation/upgrade.js';
+import { oldAgentsPermissionFile, refuseUpgradeWithOldAgents } from './upgrade.js';
 
 export interface InitResult {
   readonly clusterId: string;

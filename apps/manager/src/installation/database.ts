@@ -20,11 +20,3 @@ export function withDatabase<T>(
 ): Promise<T> {
   return asOwnerOf(owner, () => withConnection(config, 'directorate-installation', work, WAIT_FOR_START_MS));
 }
-
-/** Whether the schema has the manager's tables. */
-export async function hasCluster(client: pg.Client): Promise<boolean> {
-  const { rows } = await client.query<{ isThere: boolean }>(
-    `SELECT to_regclass('public.cluster') IS NOT NULL AS "isThere"`,
-  );
-  return rows[0]?.isThere === true;
-}

@@ -6,7 +6,7 @@ import type { Site } from '../installation/site.js';
 import type { WrittenBackup } from './back-up.js';
 import { readPassphrase } from './passphrase.js';
 import { backUpAsScheduled } from './scheduled.js';
-import { isUpgrade, refuseUpgradeWithOldAgents } from '../installation/upgrade.js';
+import { isUpgrade, refuseUpgradeWithOldAgents } from '../init/upgrade.js';
 
 /** Backs up the cluster before migrations run. Returns null if no migration is pending or there is no cluster yet. */
 export async function backUpBeforeUpgrade(site: Site, config: ManagerConfig): Promise<WrittenBackup | null> {

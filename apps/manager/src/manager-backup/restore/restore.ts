@@ -5,7 +5,8 @@ import { type ManagerConfig, VERSION } from '#libs/config';
 import { DomainError, messageOf } from '#libs/errors';
 import { loadDump, ownerOf } from '#libs/installation';
 import { MIGRATIONS } from '../../../../../migrations/index.js';
-import { hasCluster, withDatabase } from '../../installation/database.js';
+import { withDatabase } from '../../installation/database.js';
+import { hasCluster } from '../../platform/database/has-cluster.js';
 import type { Site } from '../../installation/site.js';
 import { type BackupFiles, splitContent } from '../file/backup-content.js';
 import { type OpenedBackup, readFrames } from '../file/backup-frames.js';
@@ -24,7 +25,7 @@ import {
 } from './former-database.js';
 import { exchangeFiles, forgetFiles, keptFiles, replaceFiles, rollBackFiles } from './former-files.js';
 import { refuseRunningManagers } from './running-managers.js';
-import { oldAgentsPermissionFile } from '../../installation/upgrade.js';
+import { oldAgentsPermissionFile } from '../../init/upgrade.js';
 
 export interface Restored {
   readonly head: BackupHead;

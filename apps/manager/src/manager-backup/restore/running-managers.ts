@@ -1,6 +1,6 @@
 import type pg from 'pg';
 import { DomainError } from '#libs/errors';
-import { hasCluster } from '../../installation/database.js';
+import { hasCluster } from '../../platform/database/has-cluster.js';
 
 const HINT = 'Stop every manager of this cluster, including any standby: systemctl stop directorate-manager';
 

@@ -5,7 +5,7 @@ import { OLDEST_PEER_RELEASE, OLD_AGENTS_PERMISSION } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { MIGRATIONS } from '../../../../migrations/index.js';
 import { HAS_UNSUPPORTED_AGENT } from '../fleet/machines/unsupported-agents.js';
-import { hasCluster } from './database.js';
+import { hasCluster } from '../platform/database/has-cluster.js';
 
 /** Whether the database has a cluster whose tables still need migrations. */
 export async function isUpgrade(client: pg.Client): Promise<boolean> {
