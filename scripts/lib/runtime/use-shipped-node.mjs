@@ -50,7 +50,7 @@ function putFirstInPath(node) {
 async function installNode() {
   const { directory } = await provideNode(process.arch, { isForScripts: true });
   const bin = join(directory, 'bin');
-  // Debian's npm finds its modules only on Debian's Node.js, so a runtime without npm gets its own.
+  // A runtime without npm gets its own, because that of Debian 12 ignores `allowScripts` in package.json.
   for (const name of ['npm', 'npx'].filter((one) => !existsSync(join(bin, one)))) {
     const npm = await npmPackage({ name: 'npm', ...NODE.npm });
     rmSync(join(bin, name), { force: true });
