@@ -16,6 +16,9 @@ for directory in /dev /sys "$checkout" "$state"; do
   mkdir -p "new$directory"
   mount --rbind "$directory" "new$directory"
 done
+# The host's name servers are out of reach here, and each lookup would wait for them.
+echo 'nameserver 127.0.0.1' >new/etc/resolv.conf
+echo "127.0.1.1 $(uname -n)" >>new/etc/hosts
 touch new/usr/local/bin/node
 mount --bind "$node" new/usr/local/bin/node
 # chroot would not do, because the kernel allows no user namespaces in it, and the sandboxes need them.

@@ -14,7 +14,9 @@ export default class Debian13Reporter implements Reporter {
   }
 
   onTestModuleEnd(spec: TestModule): void {
-    const problems = [...spec.children.allTests('skipped')].map(({ fullName }) => `skipped: ${fullName}`);
+    // A failed hook also leaves tests skipped, and vitest reports that itself.
+    const skipped = spec.state() === 'failed' ? [] : [...spec.children.allTests('skipped')];
+    const problems = skipped.map(({ fullName }) => `skipped: ${fullName}`);
     if (!this.isDebian13) problems.push('this system is not Debian 13');
     for (const problem of problems) process.stderr.write(`${spec.relativeModuleId}: ${problem}\n`);
     const hasPassed = spec.state() === 'passed' && problems.length === 0;

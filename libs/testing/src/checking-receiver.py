@@ -8,7 +8,7 @@ import sys
 import tempfile
 from email import message_from_bytes, policy
 
-import authheaders
+import authheaders.findpsl
 import dkim
 import dns.resolver
 import spf
@@ -22,7 +22,7 @@ resolver.nameservers, resolver.port = [name_server.split(':')[0]], int(name_serv
 # The Public Suffix List lacks `example`, so all domains of a test would count as one organisation.
 suffixes = tempfile.TemporaryFile('w', buffering=1)
 suffixes.write('example\n')
-authheaders.dmarc_lookup.get_suffix_list_file_name = lambda: f'/proc/self/fd/{suffixes.fileno()}'
+authheaders.findpsl.location = f'/proc/self/fd/{suffixes.fileno()}'
 assert authheaders.get_org_domain('www.shop.example') == 'shop.example'
 
 

@@ -174,6 +174,9 @@ describe.runIf(process.getuid?.() === 0)('the mail that leaves the cluster', { t
     await rig.world.stopReceiver();
     receiver = new CheckingReceiver(`${rig.root}/judged`);
     rig.world.start(rig.world.outside, ...receiver.commandFor(ADDRESSES.client, `${ADDRESSES.client}:53`));
+    // Without the receiver, each test would wait for its timeout.
+    const greeting = ['swaks', '-s', ADDRESSES.client, '--quit-after', 'banner'];
+    await vi.waitFor(async () => expect(await rig.world.runClient(greeting)).toContain('220 receiver'), SOON);
     section = mailSection.parse({
       id: ulid(),
       hostName: HOST_NAME,
