@@ -8,6 +8,7 @@ export { type DovecotVersion, toFolderDirectory } from './dovecot-folders.js';
 export { imapSessionLimitOf, type NodeSize } from './dovecot-processes.js';
 export { PUBLIC_CA_FILE, renderImapClient, splitImapFolder } from './imap-client.js';
 export { type MailFile, type MailProgram, renderMailFiles } from './mail-files.js';
+export { RSPAMD_WORKERS } from './rspamd.js';
 export {
   listListenAddresses,
   type MailPlan,

@@ -1,5 +1,7 @@
 import type { MailPaths } from './places.js';
 
+export const RSPAMD_WORKERS = 3;
+
 /** Renders the files that rspamd reads only when it starts, by name. The agent adds the Lua modules and `bayes.conf`. */
 export const renderRspamdFiles = (paths: MailPaths, usesServices: boolean): Record<string, string> => ({
   'rspamd.conf': renderConfiguration(paths, usesServices),
@@ -34,7 +36,7 @@ worker "rspamd_proxy" {
   milter = yes;
   timeout = 120s;
   # The other workers go on while a message keeps one busy.
-  count = 3;
+  count = ${RSPAMD_WORKERS};
   upstream "local" {
     default = yes;
     self_scan = yes;

@@ -8,6 +8,7 @@ import { type Failure, throwFirstFailure } from '../machine-state/part.js';
 import { until } from '../shared/until.js';
 import { hasBayesStore } from './bayes-store.js';
 import { createMailDaemons, type MailDaemons, type MailPlacement } from './mail-daemons.js';
+import { waitForRspamdWorkers } from './rspamd-workers.js';
 
 export interface MailServersOptions extends Omit<DaemonContext, 'host'> {
   /** The agent's directory for its records of the processes, and for what they print. */
@@ -96,6 +97,7 @@ export class MailServers {
     const daemon = this.daemons[program];
     const process = daemon.recordedProcess();
     if (process === null) return;
+    if (program === 'rspamd') await waitForRspamdWorkers(process, this.options.clock);
     await this.options.processes.signalLeader(process, 'SIGHUP');
     // rspamd reads the files about domains and mailboxes without a reload.
     if (program === 'rspamd') return;
