@@ -1,9 +1,8 @@
 import { createHash } from 'node:crypto';
-import { createReadStream, createWriteStream, statSync } from 'node:fs';
+import { createWriteStream, statSync } from 'node:fs';
 import { lstat, rename, rm, stat } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { basename, join, resolve } from 'node:path';
-import { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { toPlainFileName, unwrap } from '#libs/api-client';
 import { FILE_LIMITS } from '#libs/contracts';
@@ -13,6 +12,7 @@ import { UsageError } from '../../../exit-codes.js';
 import { sizeText } from '../../../output/sizes.js';
 import { safeText } from '../../../output/table.js';
 import type { Session } from '../../../session.js';
+import { prepareUpload } from '../../../upload-body.js';
 import { nodeIdOf } from '../../nodes/nodes.js';
 
 export const SITE_FILE = '/api/v1/sites/{id}/files/content';
@@ -25,8 +25,6 @@ export interface RemoteFile {
   readonly path: string;
 }
 
-const CHUNK_BYTES = 2 ** 20;
-
 /** A source that is already in the cluster has a plain name, so a slash marks a file on this computer. */
 export const isLocalPath = (source: string): boolean => source.includes('/');
 
@@ -36,21 +34,11 @@ export async function uploadFile(
   remote: RemoteFile,
   replaces: boolean,
 ): Promise<void> {
-  const found = await stat(local).catch((error: unknown) => {
-    throw new UsageError(`The file ${local} cannot be read: ${messageOf(error)}`);
-  });
-  if (!found.isFile()) throw new UsageError(`${local} is not a file. Pack a directory, and upload the archive.`);
+  const { request, bytes } = await prepareUpload(local, 'Pack a directory, and upload the archive.');
   const { route, id, path } = remote;
-  const contents = createReadStream(local, { highWaterMark: CHUNK_BYTES, end: Math.max(0, found.size - 1) });
-  const request = {
-    params: { path: { id }, query: { path }, header: replaces ? { 'If-Match': '*' } : {} },
-    headers: { 'content-type': 'application/octet-stream', 'content-length': found.size },
-    body: local,
-    bodySerializer: () => Readable.toWeb(contents, { strategy: { highWaterMark: 1 } }),
-    duplex: 'half',
-  } as const;
-  unwrap(await session.withTimeout(FILE_LIMITS.workMs).PUT(route, request));
-  session.printer.note(safeText(`Uploaded ${path} (${sizeText(found.size)}).`));
+  const params = { path: { id }, query: { path }, header: replaces ? { 'If-Match': '*' } : {} };
+  unwrap(await session.withTimeout(FILE_LIMITS.workMs).PUT(route, { ...request, params }));
+  session.printer.note(safeText(`Uploaded ${path} (${sizeText(bytes)}).`));
 }
 
 /** Returns the local path for a download, and throws if that path is taken. */
