@@ -38,10 +38,13 @@ function StepPlan({ step }: { step: Step }): ReactElement {
   );
 }
 
+/** Each step has its number in its text. */
+const UNMARKED = { listStyle: 'none', padding: 0 } as const;
+
 /** The steps of a run that has not started. */
 export function PlannedSteps({ run }: { run: Run }): ReactElement {
   return (
-    <ol className="consequences" aria-label={t.plan}>
+    <ol className="consequences" style={UNMARKED} aria-label={t.plan}>
       {run.steps.map((step, index) => (
         <li key={step.nodeId}>
           <strong>
