@@ -120,6 +120,7 @@ import { WebmailErasures1800090001000 } from './1800090001000-webmail-erasures.j
 import { AbandonedDestination1800090002000 } from './1800090002000-abandoned-destination.js';
 import { MovedMailDomains1800090003000 } from './1800090003000-moved-mail-domains.js';
 import { OperationNotes1800095000000 } from './1800095000000-operation-notes.js';
+import { UpgradePackages1800100000000 } from './1800100000000-upgrade-packages.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -245,4 +246,5 @@ export const MIGRATIONS = [
   AbandonedDestination1800090002000,
   MovedMailDomains1800090003000,
   OperationNotes1800095000000,
+  UpgradePackages1800100000000,
 ];

@@ -132,6 +132,8 @@ export const SITES = [
   { package: 'publicsuffix', anyOf: ['/usr/share/publicsuffix/public_suffix_list.dat'] },
   { package: 'zstd', anyOf: ['/usr/bin/zstd'] },
   { package: 'restic', anyOf: ['/usr/bin/restic'] },
+  { package: 'gpgv', anyOf: ['/usr/bin/gpgv'] },
+  { package: 'sqv', anyOf: ['/usr/bin/sqv'] },
 ];
 
 /** The server and the clients for the specs of upload accounts. */

@@ -22,6 +22,8 @@ import { StrictValidationPipe } from './platform/http/problems/validation.pipe.j
 import { acceptWholeObjects } from './platform/http/bodies/whole-objects.js';
 import { openApiDocument } from './platform/documentation/openapi-document.js';
 import { measureRequests, ProcessMetrics } from './monitoring/metrics/process-metrics.js';
+import { PackageStore } from './nodes/packages/package-store.js';
+import { serveRepository } from './nodes/packages/repository/serve-repository.js';
 import { findBuiltManual, serveManual } from './platform/pages/serve-manual.js';
 import { servePages } from './platform/pages/serve-pages.js';
 import { builtPanel, servePanel } from './platform/pages/serve-panel.js';
@@ -57,6 +59,7 @@ export async function createApp(config: ManagerConfig, logger?: LoggerService): 
   acceptWholeObjects(fastify);
   servePanel(fastify, config.panelDir ?? builtPanel());
   serveManual(fastify, findBuiltManual());
+  serveRepository(fastify, app.get(PackageStore).query, config);
   servePages(fastify, () => JSON.stringify(openApiDocument(app)));
   app.useGlobalPipes(new StrictValidationPipe());
   app.useGlobalInterceptors(new AudienceInterceptor(), new FieldsInterceptor(), new LinkHeaderInterceptor());

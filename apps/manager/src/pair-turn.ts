@@ -12,6 +12,7 @@ import {
 } from '#libs/config';
 import { createLogger } from '#libs/nest-kit';
 import { closeListeners, listen } from './listeners.js';
+import { withRepository } from './nodes/packages/repository/serve-repository.js';
 import { standbyAnswers } from './platform/lease/standby-answers.js';
 
 const POLL_MS = 200;
@@ -37,14 +38,12 @@ export async function awaitTurn(config: ManagerConfig, warmUp: () => Promise<unk
   let order = readPairOrder(stateDir);
   if (order?.mode === 'standby') {
     const { partnerName } = order;
-    const listeners = await listen(
-      config,
-      standbyAnswers(
-        () => partnerName,
-        () => readPairNotice(stateDir),
-        () => findPanelUrl(config),
-      ),
+    const answers = standbyAnswers(
+      () => partnerName,
+      () => readPairNotice(stateDir),
+      () => findPanelUrl(config),
     );
+    const listeners = await listen(config, withRepository(withPairDatabase(config, order), answers));
     log(`On standby in the manager pair with ${partnerName}.`);
     await warmUp();
     while (order?.mode === 'standby') {

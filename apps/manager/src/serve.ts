@@ -7,6 +7,7 @@ import { isSupervised } from './administration/process/supervised.js';
 import { createApp } from './app.js';
 import { closeListeners, listen, type Listener } from './listeners.js';
 import { createLogger, NestLogger } from '#libs/nest-kit';
+import { withRepository } from './nodes/packages/repository/serve-repository.js';
 import { untilReached } from './platform/database/first-connection.js';
 import { ManagerLease } from './platform/lease/manager-lease.js';
 import { standbyAnswers } from './platform/lease/standby-answers.js';
@@ -91,7 +92,10 @@ async function standBy(
   { inCharge, closing, grace, logger }: Waiting,
 ): Promise<Standby> {
   let holder = inCharge;
-  let answer = standbyAnswers(() => holder);
+  let answer = withRepository(
+    config,
+    standbyAnswers(() => holder),
+  );
   const listeners = await listen(config, (request, response) => answer(request, response));
   closing.push(() => closeListeners(listeners, grace.ms));
   logger.log(`On standby: the manager on ${holder} is active.`);

@@ -5649,6 +5649,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/upgrade-packages": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Uploads a Debian package of Directorate, of at most 256 MiB. No node changes until a rolling upgrade names the
+         *     package's id in `packageIds`.
+         */
+        post: operations["upgradePackages.upload"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/backup-destination": {
         parameters: {
             query?: never;
@@ -14045,6 +14065,8 @@ export interface components {
             state: components["schemas"]["RollingRunState"];
             /** @description The version to upgrade to. It is null in a reboot, and until the first node has found the newest version. */
             version: string | null;
+            /** @description The file names of the packages that the manager serves. Empty if the nodes use their own apt sources. */
+            packages: string[];
             /** @description The nodes, in the order of their turns. */
             steps: components["schemas"]["RollingStepView"][];
             /** @description In a dry run, the reasons why the run could not start. */
@@ -14076,8 +14098,13 @@ export interface components {
             /** @description The nodes to reboot or upgrade. Defaults to all nodes. The run chooses their order. */
             nodeIds?: string[];
             /**
-             * @description The version to upgrade to. Defaults to the newest version in the apt sources of the manager's node if that node is
-             *     part of the run, and otherwise to the manager's version.
+             * @description The uploaded packages of one release, which the manager serves to the nodes. Without them, each node installs from
+             *     its own apt sources.
+             */
+            packageIds?: string[];
+            /**
+             * @description The version to upgrade to. Defaults to that of the packages. Without packages, it defaults to the newest version in
+             *     the apt sources of the manager's node if that node is part of the run, and otherwise to the manager's version.
              * @example 0.3.1
              */
             version?: string;
@@ -15911,6 +15938,17 @@ export interface components {
         };
         FirewallCheckView: {
             nodes: components["schemas"]["NodeFirewallCheckView"][];
+        };
+        UpgradePackageView: {
+            /** @enum {string} */
+            name: "directorate-runtime" | "directorate-cli" | "directorate-manager" | "directorate-agent";
+            id: string;
+            version: string;
+            /** @description `amd64`, `arm64` or `all`. */
+            architecture: string;
+            bytes: number;
+            /** @description Compare it with the checksum that you got from the builder of the package. */
+            sha256: string;
         };
         BackupCoverageView: {
             /**
@@ -53471,6 +53509,50 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["FirewallCheckView"];
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "upgradePackages.upload": {
+        parameters: {
+            query?: {
+                /** @description The name of the file, for messages and the audit log. */
+                name?: string;
+            };
+            header?: {
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description The package is intact, and stored. */
+            200: {
+                headers: {
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UpgradePackageView"];
                 };
             };
             400: components["responses"]["InvalidInputOrMalformedJson"];

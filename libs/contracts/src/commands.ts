@@ -24,6 +24,7 @@ import { imapFetch, loginBlockLifting, mailboxErasure, mailboxUsageQuestion } fr
 import { listEdits } from './shared-lists.js';
 import { htaccessQuestion } from './htaccess.js';
 import { importQuestion, siteImport } from './site-import.js';
+import { packageRepository } from './packages.js';
 import { device, id, instant, ip, line, name, port, virtualServiceKey } from './values.js';
 import { wordpressInstallation } from './wordpress.js';
 import { firewallAddress, firewallQuestion } from './firewall.js';
@@ -207,6 +208,8 @@ export const commandPayloads = {
     attemptId: id,
     version: z.string().regex(RELEASE_VERSION).nullable(),
     until: instant,
+    /** Replaces the node's apt sources. Only for an agent that reports `installedPackages`. */
+    repository: packageRepository.optional(),
   }),
   /** Install what the node lacks of `sets`, and those `packages` that it reports as missing. Repeatable. Needs the ability `upgrade`. */
   'packages.install': z.strictObject({

@@ -11,6 +11,7 @@ export * from './values.js';
 export * from './plain-fields.js';
 export * from './site-settings.js';
 export * from './account-import.js';
+export * from './packages.js';
 export * from './peers.js';
 export * from './health-check.js';
 export * from './backup-destination.js';

@@ -1,5 +1,6 @@
 import { DRAIN_MODES } from '#libs/domain';
 import { z } from 'zod';
+import { installedPackage } from './packages.js';
 import { commandOutcome } from './commands.js';
 import { cronRunReport } from './cron.js';
 import { observedDatabaseServer } from './databases.js';
@@ -256,6 +257,8 @@ export const machineReport = z.object({
   hasDrbd: z.boolean().optional(),
   /** Each `NodeAbility` that the agent has on this host. */
   abilities: z.array(line(40)).max(16).optional(),
+  /** The packages of Directorate on the node. Sent with the ability `upgrade`, by agents since 0.5. */
+  installedPackages: z.array(installedPackage).max(16).optional(),
   /** The sections of the machine document that the agent knows. */
   sections: z.array(line(40)).max(64).optional(),
   /** The stores that this node hosts. This field and the storage and site fields below need message version 2. */

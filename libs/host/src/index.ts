@@ -44,7 +44,15 @@ export { allowRunningChecks } from './checks/allow-running-checks.js';
 export { createProbeTools } from './checks/probe-tools.js';
 export type { CommandResult, CommandRunner, HostCommand } from './command/command-runner.js';
 export type { FilePort } from './files/file-port.js';
-export { type PackageUpgrade, type SystemPort, INSTALL_LOG, UPGRADE_LOG } from './system/system-port.js';
+export { downloadPackages } from './system/download-packages.js';
+export {
+  type PackageFiles,
+  type PackageSource,
+  type PackageUpgrade,
+  type SystemPort,
+  INSTALL_LOG,
+  UPGRADE_LOG,
+} from './system/system-port.js';
 export { embedFile, inlineEmbeddedFiles } from './files/embed-file.js';
 export { syncDirectory, writeWhole } from './files/whole-file.js';
 export { isOutdated } from './processes/outdated.js';

@@ -11,6 +11,8 @@ const SCHEMA = 'public';
  * who has answered STOP must get no message after a recovery either. pg_dump's patterns cannot say "all tables but one".
  */
 const ONLY_OPT_OUTS = ['--schema=sms', '--exclude-table-data=sms.([^o]*|o[^p]*|opt_out_*)'];
+/** Uploaded packages are many times larger than the configuration, and an admin can upload them again. */
+export const WITHOUT_PACKAGES = `--exclude-table-data=${SCHEMA}.package_(file|chunk)`;
 const DUMP_PARTS = {
   configuration: [`--schema=${SCHEMA}`],
   'sms-opt-outs': ['--schema=sms', '--table=opt_out', '--data-only'],
@@ -27,6 +29,7 @@ export async function dumpDatabase(
     '--compress=6',
     `--schema=${SCHEMA}`,
     ...ONLY_OPT_OUTS,
+    WITHOUT_PACKAGES,
     '--no-owner',
     '--no-privileges',
   ];

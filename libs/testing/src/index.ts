@@ -18,3 +18,4 @@ export type { RedisTls } from '#libs/installation';
 export { freePort } from './free-port.js';
 export { poll } from './poll.js';
 export { CheckingReceiver, type JudgedMessage } from './checking-receiver.js';
+export { buildPackage, type PackageRecipe } from './build-package.js';

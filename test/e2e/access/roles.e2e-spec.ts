@@ -84,6 +84,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   schedulers: 'services',
   capabilities: 'services',
   'rolling-run': 'cluster',
+  'upgrade-packages': 'cluster',
   'high-availability': 'cluster',
   'check-trials': 'services',
   'service-templates': 'services',

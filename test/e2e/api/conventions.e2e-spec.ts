@@ -438,7 +438,7 @@ describe('every body', () => {
   it('with an unknown field is refused, and the error names the field', async () => {
     // The body of an upload is the file, which has no fields.
     for (const route of routes.filter(
-      ({ requestBody, path }) => requestBody !== undefined && !path.endsWith('files/content'),
+      ({ requestBody, path }) => requestBody !== undefined && !/(files\/content|upgrade-packages)$/.test(path),
     )) {
       const test = admin.call(route.method, anywhere(route), { 'if-match': '*' });
       const answer = await test.send({ fieldThatNobodyKnows: 1 });

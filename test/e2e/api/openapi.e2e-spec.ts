@@ -178,7 +178,7 @@ describe('the OpenAPI document', () => {
 
   it('describes every body and every answer by a schema', () => {
     for (const { method, operationId, requestBody, responses, path } of operations()) {
-      const type = path.endsWith('files/content') ? 'application/octet-stream' : 'application/json';
+      const type = /(files\/content|upgrade-packages)$/.test(path) ? 'application/octet-stream' : 'application/json';
       const isBodiless = WITHOUT_BODY.some((ending) => path.endsWith(`/${ending}`));
       if ((method === 'post' || method === 'put' || method === 'patch') && !isBodiless) {
         expect(requestBody?.content[type]?.schema, operationId).toBeDefined();

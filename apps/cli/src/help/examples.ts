@@ -63,6 +63,7 @@ export const EXAMPLES: readonly string[] = [
   'firewall rules remove node-exporter',
   'rolling reboot --dry-run',
   'rolling reboot --nodes node-1,node-2 --wait',
+  'rolling upgrade ./directorate-*.deb --wait',
   'rolling upgrade --to-version 0.3.1 --wait',
   'rolling status',
   'rolling cancel',

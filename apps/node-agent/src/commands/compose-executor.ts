@@ -29,7 +29,13 @@ export function composeExecutor(context: CoreContext, parts: ExecutorParts): Com
     findConflicts: async (names) => (await simulateInstall(host.commands, names)).conflicts,
     restartPhp,
   };
-  const system = new SystemCommands({ system: host.system, bootId, agentVersion: VERSION, clock });
+  const system = new SystemCommands({
+    system: host.system,
+    bootId,
+    agentVersion: VERSION,
+    member: () => identity.member(),
+    clock,
+  });
   return new CommandExecutor({
     journal,
     identity,

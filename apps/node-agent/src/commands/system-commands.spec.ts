@@ -6,12 +6,13 @@ import { SystemCommands } from './system-commands.js';
 
 const until = '2026-03-01T12:05:00.000Z';
 const order = { attemptId: '01JXYZ00000000000000000001', version: '0.3.1', until };
+const member = { caPem: '', endpoints: { addresses: ['10.0.0.5'], redisPort: 7379, apiPort: 7443, sequence: 1 } };
 
 let system: FakeHost['system'];
 let clock: FakeClock;
 
 const agent = (agentVersion = '0.3.0', bootId = 'first'): SystemCommands =>
-  new SystemCommands({ system, clock, agentVersion, bootId });
+  new SystemCommands({ system, clock, agentVersion, bootId, member: () => member });
 
 /** Lets a command run until it sleeps, changes the host, and wakes the command. */
 async function meanwhile(change: () => void, ms = 1000): Promise<void> {
@@ -89,5 +90,33 @@ describe('node.upgrade', () => {
     clock.pass(301_000);
     await expect(agent().upgrade(next)).rejects.toThrow('expired');
     expect(system.upgradesStarted).toHaveLength(1);
+  });
+});
+
+describe("node.upgrade from the manager's repository", () => {
+  const repository = { id: '01JXYZ00000000000000000003', publicKey: '', spareAddresses: ['10.0.0.2'] };
+
+  it('waits for a manager, and downloads from the standby while the quorum IP does not answer', async () => {
+    const upgraded = agent().upgrade({ ...order, repository });
+    await meanwhile(() => (system.repositoryAddresses = ['10.0.0.2']), 5000);
+    await meanwhile(() => system.endUpgrade('succeeded'));
+    await upgraded;
+    expect(system.upgradeFiles?.paths).toEqual(['from-10.0.0.2.deb']);
+  });
+
+  it('gives up after three minutes, with nothing installed', async () => {
+    const upgraded = agent().upgrade({ ...order, repository });
+    await meanwhile(() => undefined, 180_000);
+    await expect(upgraded).rejects.toThrow(/port 7443, so nothing was installed: Could not connect to 10.0.0.5/);
+    expect(system.upgradesStarted).toEqual([]);
+  });
+
+  it.each([false, true])("updates the node's own lists only for a missing dependency: %j", async (needsSources) => {
+    Object.assign(system, { needsSources, repositoryAddresses: ['10.0.0.5'], listFault: 'E: Failed to fetch' });
+    const failure = agent()
+      .upgrade({ ...order, repository })
+      .catch(String);
+    await meanwhile(() => system.endUpgrade('failed', 'E: Broken packages'));
+    expect(await failure).toMatch(needsSources ? /Broken packages.*Failed to fetch/ : /Broken packages[^:]*$/);
   });
 });

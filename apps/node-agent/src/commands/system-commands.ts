@@ -1,6 +1,7 @@
-import type { CommandPayload, NodeAbility } from '#libs/contracts';
+import type { CommandPayload, NodeAbility, PackageRepository } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { type SystemPort, UPGRADE_LOG } from '#libs/host';
+import { type PackageFiles, type SystemPort, UPGRADE_LOG } from '#libs/host';
+import type { Membership } from '../identity/identity.js';
 import type { Clock } from '../shared/clock.js';
 import { CommandFailed, CommandRefused } from '../shared/command-errors.js';
 import { Mutex } from '../shared/mutex.js';
@@ -8,6 +9,9 @@ import { Mutex } from '../shared/mutex.js';
 const POLL_MS = 1000;
 /** How long the agent waits to be restarted after a newer package was installed. */
 const RESTART_PATIENCE_MS = 120_000;
+/** How long the agent waits for a manager that restarts or fails over during a download. */
+const DOWNLOAD_PATIENCE_MS = 180_000;
+const DOWNLOAD_PAUSE_MS = 5000;
 const SHOWN_OUTPUT_CHARACTERS = 1200;
 
 const INABILITIES: Readonly<Record<NodeAbility, string>> = {
@@ -20,6 +24,7 @@ export interface SystemCommandsOptions {
   readonly bootId: string;
   /** The version of this process, which may be older than the installed package. */
   readonly agentVersion: string;
+  readonly member: () => Pick<Membership, 'caPem' | 'endpoints'> | null;
   readonly clock: Clock;
 }
 
@@ -58,7 +63,8 @@ export class SystemCommands {
   }
 
   /** Starts apt, unless this attempt has already done so. Returns why the package lists may be outdated, or null. */
-  private async startOnce({ attemptId, version, until }: CommandPayload<'node.upgrade'>): Promise<string | null> {
+  private async startOnce(order: CommandPayload<'node.upgrade'>): Promise<string | null> {
+    const { attemptId, version, until, repository } = order;
     const { system } = this.options;
     if ((await system.abilities()).includes('upgrade')) {
       const latest = await system.readUpgrade();
@@ -68,11 +74,41 @@ export class SystemCommands {
       }
     }
     await this.assertAllowed('upgrade', until);
-    const listFault = await system.updatePackageLists().then(() => null, messageOf);
+    const files = repository && (await this.download(repository, version));
+    const listFault =
+      files?.needsSources === false ? null : await system.updatePackageLists().then(() => null, messageOf);
     // With a given version, a broken source of other software is harmless: apt either finds the version or fails.
     if (listFault !== null && version === null) throw new CommandFailed('upgrade-failed', listFault, null);
-    await system.startUpgrade(attemptId, version);
+    await system.startUpgrade(attemptId, version, files);
     return listFault;
+  }
+
+  /** The packages are complete on the node before apt starts, because their installation may stop the manager. */
+  private async download(repository: PackageRepository, version: string | null): Promise<PackageFiles> {
+    const { system, clock } = this.options;
+    const { id: repositoryId, publicKey, spareAddresses } = repository;
+    const deadlineMs = clock.monotonicMs() + DOWNLOAD_PATIENCE_MS;
+    for (;;) {
+      const member = this.options.member();
+      if (member === null) throw new CommandRefused('leaving', 'The node has left the cluster');
+      const { caPem, endpoints } = member;
+      const faults: string[] = [];
+      for (const address of new Set([...endpoints.addresses, ...spareAddresses])) {
+        try {
+          return await system.downloadUpgrade(
+            { address, port: endpoints.apiPort, repositoryId, caPem, publicKey },
+            version,
+          );
+        } catch (error) {
+          faults.push(messageOf(error));
+        }
+      }
+      if (clock.monotonicMs() >= deadlineMs) {
+        const message = `The packages could not be downloaded from the manager's port ${endpoints.apiPort}, so nothing was installed: ${lastLinesOf(faults[0] ?? '')}`;
+        throw new CommandFailed('upgrade-failed', message, null);
+      }
+      await clock.sleep(DOWNLOAD_PAUSE_MS);
+    }
   }
 
   private async awaitApt(attemptId: string): Promise<'succeeded' | 'failed'> {

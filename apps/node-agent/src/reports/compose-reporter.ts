@@ -38,6 +38,7 @@ export async function composeReporter<Fields extends FeatureReport>(
     tunnels: new PresentModules(host.modules, clock, TUNNEL_MODULES),
     ipvs: new PresentModules(host.modules, clock, ['ip_vs']),
     findMissingPackages: () => findMissingPackages(parts.features, document()?.sections),
+    listInstalledPackages: () => host.system.listInstalledPackages(),
     abilities: await host.system.abilities(),
   });
 }

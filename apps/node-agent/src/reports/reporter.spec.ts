@@ -34,6 +34,7 @@ it('reports again within seconds after a report that took minutes', async () => 
     programUpdates: { report: () => [] },
     findMissingPackages: () => Promise.resolve([]),
     abilities: [],
+    listInstalledPackages: () => Promise.resolve([]),
     resources: () => Promise.resolve(null),
     tunnels: { names: () => Promise.resolve([]) },
     ipvs: { names: () => Promise.resolve([]) },

@@ -3,6 +3,7 @@ import {
   isDeviceName,
   KNOWN_SECTIONS,
   REPORT_INTERVAL_SECONDS,
+  type InstalledPackage,
   type MachineReport,
   type MachineResources,
   type NodeAbility,
@@ -44,6 +45,7 @@ type NodeField =
   | 'missingPackages'
   | 'restartsNeeded'
   | 'abilities'
+  | 'installedPackages'
   | 'sections'
   | 'resources'
   | 'tunnelModules'
@@ -67,6 +69,7 @@ export interface ReporterOptions {
   /** Lists `ip_vs` if the node could be a director. */
   readonly ipvs: Pick<PresentModules, 'names'>;
   readonly abilities: readonly NodeAbility[];
+  readonly listInstalledPackages: () => Promise<readonly InstalledPackage[]>;
   readonly findMissingPackages: () => Promise<string[]>;
   readonly outbox: ReportOutbox;
   /** The ID of the admin's request to leave the cluster. Null if there is none. */
@@ -147,6 +150,10 @@ export class Reporter {
     const leaveRequest = this.options.leaveRequest();
     const restartsNeeded = this.options.programUpdates.report();
     const missingPackages = await orFault('packages', this.options.findMissingPackages(), []);
+    // dpkg's database can be unreadable for a moment while dpkg writes it, which is no fault of the node.
+    const installed = this.options.abilities.includes('upgrade')
+      ? await this.options.listInstalledPackages().catch(() => null)
+      : null;
     const featureFields = await this.options.reportFeatures({ document, orFault });
     return {
       kind: 'machine',
@@ -171,6 +178,7 @@ export class Reporter {
       ...(certificate === null ? {} : { certificate }),
       ...(held === null ? {} : { held: oneLine(held, 1000) }),
       ...(missingPackages.length === 0 ? {} : { missingPackages }),
+      ...(installed === null ? {} : { installedPackages: [...installed] }),
       ...(restartsNeeded.length === 0 ? {} : { restartsNeeded }),
       abilities: [...this.options.abilities],
       sections: [...KNOWN_SECTIONS],

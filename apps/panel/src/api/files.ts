@@ -1,5 +1,5 @@
 import { queryOptions } from '@tanstack/react-query';
-import { ApiProblem, problemFrom } from '#libs/api-client/browser';
+import { ApiProblem, problemFrom, type Schemas } from '#libs/api-client/browser';
 import { texts } from '../texts/index.js';
 import { answerOf, api, readCsrfToken } from './client.js';
 import { WORK_EVENT } from './session.js';
@@ -10,6 +10,8 @@ export interface UploadOptions {
   readonly signal?: AbortSignal;
   readonly onProgress?: (sentBytes: number) => void;
 }
+
+type Method = 'PUT' | 'POST';
 
 /** Browsers report an error only after sending the whole file, so files above this size are checked first. */
 const UNANNOUNCED_BYTES = 4 * 2 ** 20;
@@ -31,14 +33,26 @@ export const importFilesQuery = (id: string) =>
 
 /** Uploads a file, and returns its ETag. It waits while the user is over the rate limit. */
 export async function uploadFile(url: string, contents: Blob, options: UploadOptions): Promise<string | null> {
-  if (contents.size > UNANNOUNCED_BYTES) await putPatiently(`${url}&checkBytes=${contents.size}`, null, options);
-  return putPatiently(url, contents, options);
+  if (contents.size > UNANNOUNCED_BYTES)
+    await sendPatiently('PUT', `${url}&checkBytes=${contents.size}`, null, options);
+  return (await sendPatiently('PUT', url, contents, options)).getResponseHeader('etag');
 }
 
-async function putPatiently(url: string, contents: Blob | null, options: UploadOptions): Promise<string | null> {
+/** Uploads a package for a rolling upgrade. The manager answers when it has checked the package. */
+export async function uploadPackage(file: File, options: UploadOptions): Promise<Schemas['UpgradePackageView']> {
+  const url = `/api/v1/upgrade-packages?name=${encodeURIComponent(file.name)}`;
+  return (await sendPatiently('POST', url, file, options)).response as Schemas['UpgradePackageView'];
+}
+
+async function sendPatiently(
+  method: Method,
+  url: string,
+  contents: Blob | null,
+  options: UploadOptions,
+): Promise<XMLHttpRequest> {
   for (;;) {
-    const request = await put(url, contents, options);
-    if (request.status === 204) return request.getResponseHeader('etag');
+    const request = await send(method, url, contents, options);
+    if (request.status < 300) return request;
     if (request.status !== 429) throw problemFrom(request.status, request.response);
     await waitAsAsked(request.getResponseHeader('retry-after'));
   }
@@ -62,14 +76,14 @@ const waitAsAsked = (retryAfter: string | null): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, (Number(retryAfter) || 1) * 1000));
 
 /** `fetch` does not report the progress of an upload. */
-function put(url: string, contents: Blob | null, options: UploadOptions): Promise<XMLHttpRequest> {
+function send(method: Method, url: string, contents: Blob | null, options: UploadOptions): Promise<XMLHttpRequest> {
   const { replaces, signal, onProgress } = options;
   return new Promise((resolve, reject) => {
     signal?.throwIfAborted();
     const request = new XMLHttpRequest();
     const abort = (): void => request.abort();
     signal?.addEventListener('abort', abort);
-    request.open('PUT', url);
+    request.open(method, url);
     request.responseType = 'json';
     request.setRequestHeader('x-csrf-token', readCsrfToken() ?? '');
     if (replaces !== undefined) request.setRequestHeader('if-match', replaces);

@@ -1,11 +1,31 @@
+import { type InstalledPackage, PACKAGE_NAMES } from '#libs/contracts';
 import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
-import { INSTALL_LOG, UPGRADE_LOG, type PackageUpgrade, type SystemPort } from './system-port.js';
+import { downloadPackages } from './download-packages.js';
+import { readDpkgStamp } from './dpkg-stamp.js';
+import { simulateInstall } from './simulate-install.js';
+import {
+  INSTALL_LOG,
+  UPGRADE_LOG,
+  type PackageFiles,
+  type PackageSource,
+  type PackageUpgrade,
+  type SystemPort,
+} from './system-port.js';
 
 const AGENT = 'directorate-agent';
 /** Its version is that of Node.js, so it cannot be pinned to a release of Directorate. */
 const RUNTIME = 'directorate-runtime';
-const PACKAGES = [RUNTIME, 'directorate-cli', 'directorate-manager', AGENT];
+const DOWNLOADS = '/var/cache/directorate-upgrade';
+/** Hides the host's sources from apt, so that not even a malformed one matters. apt's caches are left as they are. */
+const WITHOUT_SOURCES = [
+  '--option=Dir::Etc::SourceList=/dev/null',
+  '--option=Dir::Etc::SourceParts=/dev/null',
+  '--option=Dir::Cache::pkgcache=',
+  '--option=Dir::Cache::srcpkgcache=',
+  // apt refuses a default release that none of its sources has.
+  '--option=APT::Default-Release=',
+];
 
 const UNIT = 'directorate-upgrade.service';
 const DESCRIPTION = 'Directorate upgrade ';
@@ -39,6 +59,8 @@ const COMPLETE_INTERRUPTED = '--property=ExecStartPre=-dpkg --configure --pendin
 
 /** Reboots through systemd, and upgrades with apt in a transient unit. */
 export class LinuxSystem implements SystemPort {
+  private installed: { readonly stamp: string | null; readonly packages: readonly InstalledPackage[] } | undefined;
+
   constructor(
     private readonly commands: CommandRunner,
     private readonly files: FilePort,
@@ -65,9 +87,15 @@ export class LinuxSystem implements SystemPort {
     await this.commands.run({ program: 'apt-get', args, timeoutMs: UPDATE_TIMEOUT_MS });
   }
 
-  async startUpgrade(attemptId: string, version: string | null): Promise<void> {
-    const installed = [...(await this.readInstalledVersions()).keys()];
-    const wanted = installed.map((name) => (version === null || name === RUNTIME ? name : `${name}=${version}`));
+  async downloadUpgrade(source: PackageSource, version: string | null): Promise<PackageFiles> {
+    const paths = await downloadPackages(this.commands, DOWNLOADS, source, await this.listWanted(version));
+    const { error, conflicts } = await simulateInstall(this.commands, [...WITHOUT_SOURCES, ...paths]);
+    return { paths, needsSources: error !== null || conflicts.length > 0 };
+  }
+
+  async startUpgrade(attemptId: string, version: string | null, files?: PackageFiles): Promise<void> {
+    const options = files?.needsSources === false ? WITHOUT_SOURCES : [];
+    const wanted = [...options, ...(files?.paths ?? (await this.listWanted(version)))];
     // The unit of the previous upgrade stays loaded to keep its result, and occupies the name until it is released.
     const previous = await this.readUpgrade();
     if (previous?.state === 'succeeded') await this.systemctl(['stop', UNIT]);
@@ -82,6 +110,7 @@ export class LinuxSystem implements SystemPort {
       `--property=StandardOutput=truncate:${UPGRADE_LOG}`,
       ...APT_ENVIRONMENT,
       COMPLETE_INTERRUPTED,
+      `--property=ExecStartPost=-rm -rf ${DOWNLOADS}`,
     ];
     const args = [...unit, '--', 'apt-get', 'install', '--only-upgrade', ...UNATTENDED_INSTALL, ...wanted];
     await this.commands.run({ program: 'systemd-run', args, timeoutMs: SYSTEMD_TIMEOUT_MS });
@@ -137,7 +166,19 @@ export class LinuxSystem implements SystemPort {
   }
 
   async readAgentPackageVersion(): Promise<string | null> {
-    return (await this.readInstalledVersions()).get(AGENT) ?? null;
+    return (await this.listInstalledPackages()).find(({ name }) => name === AGENT)?.version ?? null;
+  }
+
+  /** Every report has this list, so dpkg is asked only if its database has changed. */
+  async listInstalledPackages(): Promise<readonly InstalledPackage[]> {
+    const stamp = readDpkgStamp();
+    if (this.installed?.stamp !== stamp) this.installed = { stamp, packages: await this.queryInstalledPackages() };
+    return this.installed.packages;
+  }
+
+  private async listWanted(version: string | null): Promise<string[]> {
+    const installed = await this.listInstalledPackages();
+    return installed.map(({ name }) => (version === null || name === RUNTIME ? name : `${name}=${version}`));
   }
 
   /**
@@ -166,19 +207,19 @@ export class LinuxSystem implements SystemPort {
   }
 
   /** A package that a failed upgrade has left unconfigured counts as installed, so that the next upgrade repairs it. */
-  private async readInstalledVersions(): Promise<Map<string, string>> {
+  private async queryInstalledPackages(): Promise<InstalledPackage[]> {
     const { stdout } = await this.commands.run({
       program: 'dpkg-query',
-      args: ['--show', '--showformat=${Package} ${db:Status-Status} ${Version}\\n', ...PACKAGES],
+      args: ['--show', '--showformat=${Package} ${db:Status-Status} ${Version} ${Architecture}\\n', ...PACKAGE_NAMES],
       // The status is 1 if dpkg has never seen one of the packages.
       expectedExitCodes: [0, 1],
     });
-    const versions = new Map<string, string>();
-    for (const [name = '', status = '', version = ''] of stdout.split('\n').map((line) => line.split(' '))) {
-      if (PACKAGES.includes(name) && status !== 'not-installed' && status !== 'config-files')
-        versions.set(name, version);
-    }
-    return versions;
+    return stdout.split('\n').flatMap((line) => {
+      const [name = '', status = '', version = '', architecture = ''] = line.split(' ');
+      return name === '' || status === 'not-installed' || status === 'config-files'
+        ? []
+        : { name, version, architecture };
+    });
   }
 
   private async systemctl(args: readonly string[]): Promise<string> {

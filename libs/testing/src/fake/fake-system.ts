@@ -1,5 +1,6 @@
+import type { InstalledPackage } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
-import type { PackageUpgrade, SystemPort } from '#libs/host';
+import type { PackageFiles, PackageSource, PackageUpgrade, SystemPort } from '#libs/host';
 
 /** Counts reboots, and keeps an upgrade running until the spec ends it. */
 export class FakeSystem implements SystemPort {
@@ -9,6 +10,12 @@ export class FakeSystem implements SystemPort {
   readonly upgradesStarted: (string | null)[] = [];
   /** If set, updating the package lists fails with this message. */
   listFault: string | null = null;
+  /** The addresses at which a manager serves its repository. */
+  repositoryAddresses: readonly string[] = [];
+  /** Whether downloaded packages depend on others that the host lacks. */
+  needsSources = false;
+  /** The files that the latest upgrade installs. */
+  upgradeFiles: PackageFiles | undefined;
   readonly installed: string[] = [];
   /** If set, installing packages fails with this output. */
   installFault: string | null = null;
@@ -31,7 +38,14 @@ export class FakeSystem implements SystemPort {
       : Promise.reject(new DomainError('command-failed', this.listFault));
   }
 
-  startUpgrade(attemptId: string, version: string | null): Promise<void> {
+  downloadUpgrade({ address }: PackageSource): Promise<PackageFiles> {
+    return this.repositoryAddresses.includes(address)
+      ? Promise.resolve({ paths: [`from-${address}.deb`], needsSources: this.needsSources })
+      : Promise.reject(new DomainError('command-failed', `Could not connect to ${address}`));
+  }
+
+  startUpgrade(attemptId: string, version: string | null, files?: PackageFiles): Promise<void> {
+    this.upgradeFiles = files;
     this.upgrade = { attemptId, state: 'running' };
     this.upgradesStarted.push(version);
     return Promise.resolve();
@@ -54,6 +68,10 @@ export class FakeSystem implements SystemPort {
 
   readUpgradeOutput(): Promise<string> {
     return Promise.resolve(this.output);
+  }
+
+  listInstalledPackages(): Promise<readonly InstalledPackage[]> {
+    return Promise.resolve([{ name: 'directorate-agent', version: this.agentPackageVersion, architecture: 'amd64' }]);
   }
 
   readAgentPackageVersion(): Promise<string | null> {

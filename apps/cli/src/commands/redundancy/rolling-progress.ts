@@ -41,7 +41,8 @@ export function printPlan({ printer }: Session, run: Run): void {
   ]);
   const target = run.kind === 'upgrade' ? [`Version: ${run.version ?? "the newest in the manager's apt sources"}`] : [];
   const obstacles = run.obstacles.map((obstacle) => `Cannot start: ${obstacle}`);
-  for (const line of [...target, ...remarks, ...obstacles, 'Nothing was changed.']) printer.note(safeText(line));
+  const ending = run.packages.length === 0 ? 'Nothing was changed.' : 'No node was changed.';
+  for (const line of [...target, ...remarks, ...obstacles, ending]) printer.note(safeText(line));
 }
 
 /** With `mustSucceed`, a run that has failed or was cancelled makes the command fail. */

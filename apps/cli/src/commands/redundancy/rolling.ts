@@ -5,6 +5,7 @@ import { commaList, duration } from '../../options.js';
 import type { Session, SessionOf } from '../../session.js';
 import { nodeIdOf } from '../nodes/nodes.js';
 import { followRun, printPlan, printRun, readRun } from './rolling-progress.js';
+import { uploadPackages } from './upload-packages.js';
 
 type Run = Schemas['RollingRunView'];
 type Terms = Omit<Schemas['ResumeRollingRun'], 'skip'>;
@@ -33,13 +34,19 @@ export function addRolling(program: Command, sessionOf: SessionOf): void {
     withTerms(noun.command(kind))
       .description(description)
       .option('--nodes <names>', 'comma-separated nodes (default: all)', commaList)
-      .option('--dry-run', 'show the order, what moves and what would be lost, without starting')
-      .action((options: StartOptions, command: Command) => start(sessionOf(command), kind, options));
-  addStart('reboot', 'drain and reboot one node after another, standbys first');
-  addStart('upgrade', 'upgrade the Directorate packages on one node after another, managers first').option(
-    '--to-version <version>',
-    "the version to install (default: the newest in the manager's apt sources)",
+      .option('--dry-run', 'show the order, what moves and what would be lost, without starting');
+  addStart('reboot', 'drain and reboot one node after another, standbys first').action(
+    (options: StartOptions, command: Command) => start(sessionOf(command), 'reboot', [], options),
   );
+  addStart('upgrade', 'upgrade the Directorate packages on one node after another, managers first')
+    .argument('[packages...]', "the .deb files of the new release (default: those in each node's apt sources)")
+    .option(
+      '--to-version <version>',
+      "the version to install (default: that of the files, or the newest in the manager's apt sources)",
+    )
+    .action((files: string[], options: StartOptions, command: Command) =>
+      start(sessionOf(command), 'upgrade', files, options),
+    );
 
   noun
     .command('status')
@@ -75,7 +82,14 @@ export function addRolling(program: Command, sessionOf: SessionOf): void {
     });
 }
 
-async function start(session: Session, kind: Run['kind'], options: StartOptions): Promise<void> {
+async function start(
+  session: Session,
+  kind: Run['kind'],
+  files: readonly string[],
+  options: StartOptions,
+): Promise<void> {
+  // "--wait FILE" would take the file for a number of seconds, which must be noticed before the run starts.
+  limitOf(options);
   const { nodes, toVersion: version } = options;
   const nodeIds = await Promise.all((nodes ?? []).map((name) => nodeIdOf(session, name)));
   const body = {
@@ -83,6 +97,7 @@ async function start(session: Session, kind: Run['kind'], options: StartOptions)
     ...termsOf(options),
     ...(nodes === undefined ? {} : { nodeIds }),
     ...(version === undefined ? {} : { version }),
+    ...(files.length === 0 ? {} : { packageIds: await uploadPackages(session, files) }),
   };
   const params = { header: idempotent(), query: changeQuery(options) };
   const { object } = unwrap(await session.api.POST('/api/v1/rolling-run', { params, body })).body;

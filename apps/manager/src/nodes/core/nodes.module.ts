@@ -21,6 +21,7 @@ import { EndpointCalls } from '../following/endpoint-calls.js';
 import { MachineFollower } from '../following/machine-follower.js';
 import { InstallSources } from '../invitation/install-sources.js';
 import { NodeInstallerController } from '../invitation/node-installer.controller.js';
+import { PackagesModule } from '../packages/packages.module.js';
 import { NodePackages } from '../invitation/node-packages.js';
 import { NodeAdmission } from '../joining/node-admission.js';
 import { CheckSteps } from '../joining/check-steps.js';
@@ -113,6 +114,7 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     MachinesModule,
     SecretsModule,
     OutagesModule,
+    PackagesModule,
     TypeOrmModule.forFeature([NodeTestEntity]),
   ],
   controllers: [

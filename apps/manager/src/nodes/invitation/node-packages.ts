@@ -1,9 +1,13 @@
-import { createReadStream, type ReadStream } from 'node:fs';
+import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { Inject, Injectable } from '@nestjs/common';
+import { VERSION } from '#libs/config';
 import { DomainError } from '#libs/errors';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
+import { PackageStore } from '../packages/package-store.js';
+import { fileNameOf, readContents } from '../packages/stored-package.js';
 
 /**
  * The pattern of the package file names that a host requests. The names contain no version, because the host does not
@@ -11,21 +15,33 @@ import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manage
  */
 const WANTED = /^(directorate-(?:agent|runtime))_(amd64|arm64)\.deb$/;
 
-/** The Debian packages that this manager offers to new nodes. */
+/**
+ * The Debian packages that this manager offers to new nodes: those from which the cluster was upgraded to this release,
+ * and otherwise those in its directory.
+ */
 @Injectable()
 export class NodePackages {
-  constructor(@Inject(MANAGER_CONFIG) private readonly config: ManagerConfig) {}
+  constructor(
+    @Inject(MANAGER_CONFIG) private readonly config: ManagerConfig,
+    private readonly store: PackageStore,
+  ) {}
 
   /** Whether all packages that a node needs are available for at least one CPU architecture. */
   async areThere(): Promise<boolean> {
-    const files = await this.files();
+    const files = [...(await this.store.listProven(VERSION)).map(fileNameOf), ...(await this.files())];
     return ['amd64', 'arm64'].some((processor) =>
       ['agent', 'runtime'].every((part) => files.some((file) => isOf(file, `directorate-${part}`, processor))),
     );
   }
 
-  async open(wanted: string): Promise<{ readonly stream: ReadStream; readonly bytes: number }> {
+  async open(wanted: string): Promise<{ readonly stream: Readable; readonly bytes: number }> {
     const [, name = '', processor = ''] = WANTED.exec(wanted) ?? [];
+    const proven = (await this.store.listProven(VERSION)).find((one) => isOf(fileNameOf(one), name, processor));
+    if (proven !== undefined)
+      return {
+        stream: Readable.from(readContents(this.store.query, proven), { objectMode: false }),
+        bytes: proven.bytes,
+      };
     const found = (await this.files()).filter((file) => isOf(file, name, processor));
     const dated = await Promise.all(
       found.map(async (file) => {

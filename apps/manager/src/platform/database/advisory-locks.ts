@@ -12,6 +12,7 @@ const ADVISORY_LOCKS = {
   sms: 4_417_014,
   'redundancy-groups': 4_417_021,
   firewall: 4_417_055,
+  packages: 4_417_075,
   'order-budget': 4_417_930,
   'audit-chain': 6_174_001,
 } as const;

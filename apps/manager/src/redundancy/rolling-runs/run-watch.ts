@@ -12,6 +12,7 @@ import { type Action, type Decision, decideStep } from './rules/decide-step.js';
 import { changeStep, currentStep, type RollingRun, type Step } from './rules/run.js';
 import { RunMaintenance } from './run-maintenance.js';
 import { RunOrders } from './run-orders.js';
+import { RunPackages } from './run-packages.js';
 import { RunRecord } from './run-record.js';
 import { RunRepository } from './run.repository.js';
 
@@ -36,6 +37,7 @@ export class RunWatch extends BackgroundLoop {
     private readonly facts: ClusterFactsReader,
     private readonly maintenance: RunMaintenance,
     private readonly orders: RunOrders,
+    private readonly packages: RunPackages,
     private readonly record: RunRecord,
     private readonly roles: RoleStatus,
     private readonly moves: RoleMoves,
@@ -115,6 +117,7 @@ export class RunWatch extends BackgroundLoop {
       const ending = endingOf(next, stop);
       if (ending !== null) next = { ...next, ...ending, isCancelling: false, finishedAt: this.clock.now() };
       await this.runs.save(tx, next);
+      if (ending?.state === 'succeeded') await this.packages.markProven(tx, next);
       if (ending !== null) await this.record.close(tx, operationId, next);
     });
   }

@@ -5,7 +5,7 @@ import { Transactor } from '../../platform/database/transactor.js';
 import type { RollingRun } from './rules/run.js';
 
 const ROWS = `SELECT id, revision, kind, state, is_cancelling AS "isCancelling", is_restored AS "isRestored", version, terms,
-    steps, failure, operation_id AS "operationId", started_by AS "startedBy", created_at AS "createdAt",
+    packages, steps, failure, operation_id AS "operationId", started_by AS "startedBy", created_at AS "createdAt",
     finished_at AS "finishedAt"
   FROM rolling_run`;
 
@@ -29,12 +29,14 @@ export class RunRepository {
   async save(tx: EntityManager, run: RollingRun): Promise<RollingRun> {
     const saved = { ...run, revision: run.revision + 1 };
     const { id, revision, kind, state, isCancelling, isRestored, version, operationId, createdAt, finishedAt } = saved;
-    const documents = [run.terms, run.steps, run.failure, run.startedBy].map((one) => one && JSON.stringify(one));
+    const documents = [run.terms, run.steps, run.failure, run.startedBy, run.packages].map(
+      (one) => one && JSON.stringify(one),
+    );
     await tx.query('DELETE FROM rolling_run');
     await tx.query(
       `INSERT INTO rolling_run (id, revision, kind, state, is_cancelling, is_restored, version, operation_id, created_at,
-         finished_at, terms, steps, failure, started_by)
-       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14)`,
+         finished_at, terms, steps, failure, started_by, packages)
+       VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12, $13, $14, $15)`,
       [id, revision, kind, state, isCancelling, isRestored, version, operationId, createdAt, finishedAt, ...documents],
     );
     return saved;

@@ -2,12 +2,14 @@ import { Injectable } from '@nestjs/common';
 import { actions, advise, DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
+import { fileNameOf } from '../../nodes/packages/stored-package.js';
 import { type Actor, recordedActor } from '../../platform/actor/actor.js';
 import { newId } from '../../platform/common/new-id.js';
 import { Clock } from '../../platform/config/clock.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import type { ResumeRollingRun, StartRollingRun } from './api/run-request.dto.js';
 import { ClusterFactsReader } from './cluster-facts.reader.js';
+import { findPackageFaults } from './rules/package-set.js';
 import { planRun } from './rules/plan-run.js';
 import { findOutages } from './rules/preparation.js';
 import { restartStep } from './rules/restart-step.js';
@@ -20,6 +22,7 @@ import {
   runTitle,
   type Step,
 } from './rules/run.js';
+import { RunPackages } from './run-packages.js';
 import { RunRecord } from './run-record.js';
 import { RunRepository } from './run.repository.js';
 
@@ -34,6 +37,7 @@ export class RunsService {
   constructor(
     private readonly runs: RunRepository,
     private readonly facts: ClusterFactsReader,
+    private readonly packages: RunPackages,
     private readonly record: RunRecord,
     private readonly changes: ChangesService,
     private readonly operations: OperationsService,
@@ -41,21 +45,37 @@ export class RunsService {
   ) {}
 
   async start(actor: Actor, input: StartRollingRun, dryRun: boolean): Promise<ChangeResult<PlannedRun>> {
-    const { kind, nodeIds = null, version = null, acceptOutage = false } = input;
+    const { kind, nodeIds = null, version = null, packageIds = [], acceptOutage = false } = input;
     if (kind === 'reboot' && version !== null) throw new DomainError('invalid-input', 'Only an upgrade has a version.');
+    if (kind === 'reboot' && packageIds.length > 0)
+      throw new DomainError('invalid-input', 'Only an upgrade has packages.');
+    const files = await this.packages.findAll(packageIds);
     const cluster = await this.facts.read(nodeIds);
     const unknownId = nodeIds?.find((id) => !cluster.nodes.some((node) => node.id === id));
     if (unknownId !== undefined) throw new DomainError('not-found', `The cluster has no member ${unknownId}.`);
     const terms = mergeTerms(DEFAULT_TERMS, input);
-    const plan = planRun(cluster, { kind, version, terms });
-    const obstacles = plan.steps.length === 0 ? ['The cluster has no nodes.'] : plan.obstacles;
+    const plan = planRun(cluster, { kind, version: files[0]?.release ?? version, terms });
+    const packageFaults = findPackageFaults(files, version, cluster);
+    const packages = files.map((one) => ({ id: one.id, fileName: fileNameOf(one), sha256: one.sha256 }));
+    const obstacles = plan.steps.length === 0 ? ['The cluster has no nodes.'] : [...packageFaults, ...plan.obstacles];
     const createdAt = this.clock.now();
-    const result = await this.change(actor, 'start', dryRun, (stored, tx) => {
+    const result = await this.change(actor, 'start', dryRun, async (stored, tx) => {
       assertNotRunning(stored);
       if (!dryRun) assertStartable(obstacles, acceptOutage ? [] : plan.steps);
       const identity = { id: newId(createdAt), revision: 0, createdAt, startedBy: recordedActor(actor) };
-      const run = { ...identity, ...RUNNING, kind, terms, version: plan.version, steps: plan.steps, operationId: null };
-      return dryRun ? Promise.resolve(run) : this.open(tx, run, actor);
+      const run = {
+        ...identity,
+        ...RUNNING,
+        kind,
+        terms,
+        packages,
+        version: plan.version,
+        steps: plan.steps,
+        operationId: null,
+      };
+      if (dryRun) return run;
+      await this.packages.publish(tx, run);
+      return this.open(tx, run, actor);
     });
     return { ...result, object: { ...result.object, obstacles } };
   }
@@ -71,6 +91,7 @@ export class RunsService {
   async resume(actor: Actor, input: ResumeRollingRun, dryRun: boolean): Promise<ChangeResult<RollingRun>> {
     const seen = assertUnfinished(await this.runs.find());
     assertNotRunning(seen);
+    await this.packages.assertPublished(seen);
     const step = currentStep(seen);
     const steps =
       step === undefined ? seen.steps : changeStep(seen.steps, step.nodeId, await this.restart(seen, step, input));
@@ -164,11 +185,12 @@ function assertStartable(obstacles: readonly string[], unaccepted: readonly Step
   );
 }
 
-const audited = ({ kind, state, isCancelling, version, terms, steps }: RollingRun): object => ({
+const audited = ({ kind, state, isCancelling, version, packages, terms, steps }: RollingRun): object => ({
   kind,
   state,
   isCancelling,
   version,
+  packages,
   terms,
   nodes: steps.map(({ name, phase, outages }) => ({ name, phase, acceptedOutages: outages.map(({ text }) => text) })),
 });

@@ -2,7 +2,7 @@ import { applyDecorators, Injectable } from '@nestjs/common';
 import { ApiBody, ApiConsumes, ApiHeader, ApiResponse } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import type { ErrorCode } from '#libs/errors';
-import { BYTES } from '../../platform/http/bodies/streamed-bodies.js';
+import { BYTES, readUploadLength } from '../../platform/http/bodies/streamed-bodies.js';
 import { Creates, Refuses } from '../../platform/http/openapi.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import type { UploadQuery } from './file.dto.js';
@@ -60,9 +60,8 @@ export class FileTransfers {
 
   async upload(access: FileAccess, { path, checkBytes }: UploadQuery, reply: FastifyReply): Promise<void> {
     const { headers, raw } = reply.request;
-    if (headers['transfer-encoding'] !== undefined)
-      throw invalidInput([{ pointer: '/header/content-length', message: 'is required for an upload' }]);
-    const bytes = checkBytes ?? Number(headers['content-length'] ?? 0);
+    const sentBytes = readUploadLength(reply.request);
+    const bytes = checkBytes ?? sentBytes;
     const order = { action: 'write', path, bytes, replaces: parseReplaced(headers['if-match']) } as const;
     if (checkBytes !== undefined) return this.files.check(access, order);
     const { version } = await this.files.upload(access, order, raw);

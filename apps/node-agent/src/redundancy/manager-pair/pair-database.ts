@@ -3,7 +3,7 @@ import { mkdir, open, readdir, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { findNewestPostgres, findUser, PostgresServer, syncDirectory, writeWhole } from '#libs/host';
-import { readIfThere } from '#libs/installation';
+import { readIfThere, WITHOUT_PACKAGES } from '#libs/installation';
 import type { Membership } from '../../identity/identity.js';
 import { HangWatch } from '../../daemons/hang-watch.js';
 import { askSocket, CHEAP_RESTART, COSTLY_RESTART, type Probe } from '../../daemons/probe.js';
@@ -192,7 +192,14 @@ export class PairDatabase {
     const draft = this.path('late.dump');
     try {
       await this.runAs({ kind: 'fenced' });
-      await this.server.run('pg_dump', ['--format=custom', '-f', draft, '-d', this.server.connection(MANAGER)]);
+      await this.server.run('pg_dump', [
+        '--format=custom',
+        WITHOUT_PACKAGES,
+        '-f',
+        draft,
+        '-d',
+        this.server.connection(MANAGER),
+      ]);
       await rename(draft, `${this.nextKept()}.dump`);
       await syncDirectory(this.path('kept'));
     } finally {

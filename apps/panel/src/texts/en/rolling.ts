@@ -7,12 +7,19 @@ export const rolling = {
     start: { reboot: 'Start rolling reboot', upgrade: 'Start rolling upgrade' },
     how: {
       reboot: 'Each node is drained, rebooted and checked before the next one. Standbys go first.',
-      upgrade: 'Each node installs the Directorate packages from its apt sources. Managers go first.',
+      upgrade: 'One node after the other installs the new Directorate packages. Managers go first.',
     },
     none: 'No rolling reboot or upgrade yet',
     noneWhy: 'You will see the order of the nodes, and what moves, before anything starts.',
     busy: 'Another run is still running.',
     nodes: 'Nodes',
+    packages: 'Packages',
+    packagesHelp:
+      'The .deb files of the new release. They run as root on every node, so add only files that you trust. Without files, each node uses its own apt sources.',
+    addPackages: 'Add packages…',
+    clearPackages: 'Clear packages',
+    packageLine: (name: string, version: string, architecture: string): string =>
+      `${name} ${version} (${architecture})`,
     version: 'Version',
     versionHelp: 'Leave empty for the newest version in the apt sources of the manager.',
     versionFault: 'Enter a version such as 0.3.1.',

@@ -1,8 +1,13 @@
 import type { IncomingMessage, Server } from 'node:http';
-import { errorCodes, type FastifyInstance } from 'fastify';
+import { errorCodes, type FastifyInstance, type FastifyRequest } from 'fastify';
+import { invalidInput } from '../problems/validation.pipe.js';
 
 export const BYTES = 'application/octet-stream';
-const STREAMED_ROUTES = ['/api/v1/sites/:id/files/content', '/api/v1/nodes/:id/import-files/content'];
+const STREAMED_ROUTES = [
+  '/api/v1/sites/:id/files/content',
+  '/api/v1/nodes/:id/import-files/content',
+  '/api/v1/upgrade-packages',
+];
 
 const deadlines = new WeakMap<IncomingMessage, NodeJS.Timeout>();
 
@@ -13,12 +18,19 @@ export function acceptStreamedBodies(fastify: FastifyInstance): void {
   );
   // curl and browsers guess a type from the file, and a JSON file must not be parsed.
   fastify.addHook('onRoute', (route) => {
-    if (route.method !== 'PUT' || !STREAMED_ROUTES.includes(route.url)) return;
+    if ((route.method !== 'PUT' && route.method !== 'POST') || !STREAMED_ROUTES.includes(route.url)) return;
     route.onRequest = (request, _reply, done) => {
       request.raw.headers['content-type'] = BYTES;
       done();
     };
   });
+}
+
+/** An upload must state its length, so that it can be refused before it is sent. */
+export function readUploadLength({ headers }: FastifyRequest): number {
+  if (headers['transfer-encoding'] !== undefined)
+    throw invalidInput([{ pointer: '/header/content-length', message: 'is required for an upload' }]);
+  return Number(headers['content-length'] ?? 0);
 }
 
 /** Replaces the server's time limit for receiving a request with one that an accepted upload can lift. */

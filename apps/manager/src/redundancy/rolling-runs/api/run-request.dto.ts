@@ -1,6 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { ArrayMaxSize, ArrayMinSize, ArrayUnique, IsArray, IsBoolean, IsIn, Matches } from 'class-validator';
-import { RELEASE_VERSION } from '#libs/contracts';
+import { MOST_PACKAGES, RELEASE_VERSION } from '#libs/contracts';
 import { ULID } from '#libs/domain';
 import { Optional } from '../../../platform/http/bodies/text.js';
 import { Between } from '../../model/fields.js';
@@ -52,8 +52,20 @@ export class StartRollingRun extends RollingRunOptions {
   nodeIds?: string[];
 
   /**
-   * The version to upgrade to. Defaults to the newest version in the apt sources of the manager's node if that node is
-   * part of the run, and otherwise to the manager's version.
+   * The uploaded packages of one release, which the manager serves to the nodes. Without them, each node installs from
+   * its own apt sources.
+   */
+  @ApiPropertyOptional({ type: [String], minItems: 1, maxItems: MOST_PACKAGES })
+  @Optional()
+  @IsArray()
+  @ArrayMinSize(1)
+  @ArrayMaxSize(MOST_PACKAGES)
+  @Matches(ULID, { each: true, message: 'must be ids of uploaded packages' })
+  packageIds?: string[];
+
+  /**
+   * The version to upgrade to. Defaults to that of the packages. Without packages, it defaults to the newest version in
+   * the apt sources of the manager's node if that node is part of the run, and otherwise to the manager's version.
    */
   @ApiPropertyOptional({ example: '0.3.1', pattern: RELEASE_VERSION.source })
   @Optional()

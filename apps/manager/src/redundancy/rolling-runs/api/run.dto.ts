@@ -85,6 +85,10 @@ export class RollingRunView {
   @ApiProperty({ type: 'string', nullable: true })
   version!: string | null;
 
+  /** The file names of the packages that the manager serves. Empty if the nodes use their own apt sources. */
+  @ApiProperty({ type: [String] })
+  packages!: string[];
+
   /** The nodes, in the order of their turns. */
   @ApiProperty({ type: [RollingStepView] })
   steps!: RollingStepView[];
@@ -117,7 +121,8 @@ export class LatestRollingRunView {
 export function toRunView(run: RollingRun, obstacles: readonly string[] = []): RollingRunView {
   const { id, kind, state, isCancelling, version, failure, operationId, startedBy, createdAt, finishedAt } = run;
   const progress = { state, isCancelling, failure, steps: run.steps.map(toStepView), obstacles: [...obstacles] };
-  return { id, kind, version, ...progress, operationId, startedBy, createdAt, finishedAt };
+  const packages = run.packages.map(({ fileName }) => fileName);
+  return { id, kind, version, packages, ...progress, operationId, startedBy, createdAt, finishedAt };
 }
 
 function toStepView({

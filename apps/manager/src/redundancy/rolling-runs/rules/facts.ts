@@ -1,4 +1,4 @@
-import type { WriterRolesSection } from '#libs/contracts';
+import type { InstalledPackage, WriterRolesSection } from '#libs/contracts';
 import type { ShutdownForecast } from '../../../nodes/outages/shutdown-forecasts.js';
 
 /** A reason why a node does not do its job. */
@@ -22,6 +22,8 @@ export interface NodeFacts {
     readonly bootId: string;
     readonly version: string;
     readonly abilities: readonly string[];
+    /** Undefined if the agent cannot install packages from the manager. */
+    readonly packages?: readonly InstalledPackage[] | undefined;
   } | null;
   /** What a shutdown would lose, including virtual services. */
   readonly losses: ShutdownForecast['consequences'];

@@ -85,6 +85,13 @@ export interface RunFailure {
   readonly remedy?: Remedy;
 }
 
+/** An uploaded package from which a run upgrades. */
+export interface RunPackage {
+  readonly id: string;
+  readonly fileName: string;
+  readonly sha256: string;
+}
+
 /** A rolling reboot or a rolling upgrade. */
 export interface RollingRun {
   readonly id: string;
@@ -96,6 +103,8 @@ export interface RollingRun {
   readonly isRestored: boolean;
   /** The version to upgrade to. It is null in a reboot, and until the first node has found the newest version. */
   readonly version: string | null;
+  /** Empty unless the nodes install from the manager's repository. */
+  readonly packages: readonly RunPackage[];
   readonly terms: RunTerms;
   readonly steps: readonly Step[];
   readonly failure: RunFailure | null;

@@ -10,6 +10,7 @@ import { TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
 import { MoreSettings } from '../../../ui/dialogs/more-settings.js';
 import { ProblemCard } from '../../../ui/problem-card.js';
+import { NO_PACKAGES, PackageUpload } from './package-upload.js';
 import { RunOptionFields, type RunOptions, Tick } from './run-options.js';
 import { PlannedSteps } from './run-steps.js';
 
@@ -33,16 +34,19 @@ export function StartDialog({ kind, onDone, onClose }: StartDialogProps): ReactE
   const nodes = (useQuery(nodesQuery).data?.items ?? []).filter(({ status }) => status.membership === 'member');
   const [chosenIds, setChosenIds] = useState<readonly string[] | null>(null);
   const [version, setVersion] = useState('');
+  const [chosen, setChosen] = useState(NO_PACKAGES);
   const [options, setOptions] = useState<RunOptions>({});
   const [acceptedOutages, setAcceptedOutages] = useState('');
   const isVersionFit = version === '' || VERSION.test(version);
+  const packageIds = chosen.packages.map(({ id }) => id);
+  const hasPackages = packageIds.length > 0;
   const wish = {
     kind,
     manual: options.manual ?? false,
     ...(chosenIds === null ? {} : { nodeIds: [...chosenIds] }),
-    ...(version === '' ? {} : { version }),
+    ...(hasPackages ? { packageIds } : version === '' ? {} : { version }),
   };
-  const isPlannable = isVersionFit && chosenIds?.length !== 0;
+  const isPlannable = chosen.isComplete && (hasPackages || isVersionFit) && chosenIds?.length !== 0;
   const { data, error, isLoading } = useQuery({
     queryKey: ['preview', 'rolling-run', wish],
     queryFn: () => startRun(wish, true),
@@ -73,13 +77,14 @@ export function StartDialog({ kind, onDone, onClose }: StartDialogProps): ReactE
       onDone={onDone}
       onClose={onClose}
     >
+      {kind === 'upgrade' && <PackageUpload chosen={chosen} onChange={setChosen} />}
       <Ticks
         label={t.nodes}
         options={nodes.map(({ id, name }) => [id, name] as const)}
         chosen={chosenIds ?? nodes.map(({ id }) => id)}
         onChange={setChosenIds}
       />
-      {kind === 'upgrade' && (
+      {kind === 'upgrade' && !hasPackages && (
         <TextField
           label={t.version}
           help={t.versionHelp}
