@@ -22,6 +22,7 @@ const ELSEWHERE: readonly { readonly command: string; readonly why: string }[] =
   { command: 'npm start', why: 'the demo in a checkout, which the tests of the lab start' },
   { command: 'npm run package', why: 'makes the packages that are installed here' },
   { command: 'apt install ./directorate-*.deb\ndirectorate-setup --hosting', why: 'npm run one-address' },
+  { command: 'directorate rolling upgrade', why: 'needs a manager pair: the chapter rolling' },
   { command: 'directorate-agent run', why: 'directorate-agent.service runs it' },
   { command: 'directorate-agent take-over', why: 'for a moved disk: test/e2e/fleet' },
   { command: 'directorate nodes readmit NAME', why: 'for a node in quarantine: test/e2e' },

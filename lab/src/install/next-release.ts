@@ -11,7 +11,8 @@ const REPOSITORY = join(INSTALL_STATE, 'repository');
 const REPACK = String.raw`file=$(basename "$0" | sed "s/$OLD/$NEW/")
 dpkg-deb --raw-extract "$0" content
 sed -i "/^Version:/s/$OLD/$NEW/" content/DEBIAN/control
-find content -name node_modules -prune -o -name '*.mjs' -exec sed -i "s/VERSION = \"$OLD\"/VERSION = \"$NEW\"/" {} +
+case $file in directorate-manager_*) sed -i "/^Depends:/s/$/$MORE/" content/DEBIAN/control ;; esac
+find content -name node_modules -prune -o -name '*.mjs' -exec sed -i "s/ version: \"$OLD\",/ version: \"$NEW\",/" {} +
 dpkg-deb --root-owner-group -Zzstd -z1 --build content "$file"
 rm -r content`;
 
@@ -38,18 +39,39 @@ export async function readVersion(): Promise<string> {
 /** Makes these packages the machine's only apt source. */
 export async function publishPackages(packages: readonly string[], machine: Machine): Promise<void> {
   await machine.receive(packages);
-  await machine.run(`set -e -- ${packages.map((file) => basename(file)).join(' ')}\n${PUBLISH}`);
+  await publishFiles(
+    packages.map((file) => basename(file)),
+    machine,
+  );
 }
 
-/** Repacks the packages as the next patch release, makes that the machines' only apt source, and returns its version. */
-export async function publishNextRelease(packages: readonly string[], machines: readonly Machine[]): Promise<string> {
-  const version = await readVersion();
-  const next = version.replace(/\d+$/, (patch) => String(Number(patch) + 1));
+/** Makes these packages in root's home directory the machine's only apt source. */
+export async function publishFiles(names: readonly string[], machine: Machine): Promise<void> {
+  await machine.run(`set -e -- ${names.join(' ')}\n${PUBLISH}`);
+}
+
+export interface NextRelease {
+  readonly version: string;
+  readonly directory: string;
+  readonly packages: readonly string[];
+}
+
+/** Repacks the packages as a later patch release, whose manager also depends on the package `dependency`. */
+export async function buildNextRelease(
+  packages: readonly string[],
+  step: number,
+  dependency: string,
+): Promise<NextRelease> {
+  const present = await readVersion();
+  const version = present.replace(/\d+$/, (patch) => String(Number(patch) + step));
   await rm(REPOSITORY, { recursive: true, force: true });
   await mkdir(REPOSITORY);
-  const options = { cwd: REPOSITORY, env: { OLD: version.replaceAll('.', '[.]'), NEW: next }, timeoutMs: 600_000 };
-  for (const file of packages) await mustRun(host, ['sh', '-ec', REPACK, file], options);
-  const repacked = (await readdir(REPOSITORY)).map((name) => join(REPOSITORY, name));
-  for (const machine of machines) await publishPackages(repacked, machine);
-  return next;
+  const env = { OLD: present.replaceAll('.', '[.]'), NEW: version, MORE: `, ${dependency}` };
+  for (const file of packages)
+    await mustRun(host, ['sh', '-ec', REPACK, file], { cwd: REPOSITORY, env, timeoutMs: 600_000 });
+  return {
+    version,
+    directory: REPOSITORY,
+    packages: (await readdir(REPOSITORY)).map((name) => join(REPOSITORY, name)),
+  };
 }
