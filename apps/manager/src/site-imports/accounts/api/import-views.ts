@@ -4,7 +4,7 @@ import { Transactor } from '../../../platform/database/transactor.js';
 import { SiteEntity } from '../../../sites/model/site.entity.js';
 import type { AccountImportEntity, ImportPlan, ImportStep, PlannedSite } from '../../model/account-import.js';
 import { ImportPlanner } from '../running/import-planner.js';
-import { listFinalTasks } from '../running/final-tasks.js';
+import { listFinalTasks } from './final-tasks.js';
 import type {
   AccountImportPlanView,
   AccountImportStepView,

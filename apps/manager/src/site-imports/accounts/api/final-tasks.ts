@@ -1,5 +1,5 @@
 import type { AccountImportEntity, ImportDetails } from '../../model/account-import.js';
-import type { ImportTaskView } from '../api/import-view.dto.js';
+import type { ImportTaskView } from './import-view.dto.js';
 
 /** Lists what is left to do after an import: first what does not work yet, and then the switch, in its order. */
 export function listFinalTasks(
