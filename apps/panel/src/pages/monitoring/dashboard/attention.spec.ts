@@ -158,7 +158,7 @@ describe(listProblems.name, () => {
 
   it('groups items with the same problem into one line, sorted by name', () => {
     const silent = (name: string, seconds: number) =>
-      node(name, { ...status('unknown'), reason: `${name} has been silent for ${seconds} s.` });
+      node(name, { ...status('unknown', 0, false), reason: `${name} has been silent for ${seconds} s.` });
     const nodes = [silent('node-10', 12), silent('node-9', 11), node('full', status('degraded')), silent('node-2', 14)];
     const found = listProblems({ services: [], nodes, alarms: [] });
     expect(found.map((one) => [one.name, reasonOf(one), one.alike.map(({ name }) => name)])).toEqual([

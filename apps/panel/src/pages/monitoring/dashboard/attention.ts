@@ -64,6 +64,8 @@ interface Rated {
   readonly ailing: Problem;
   readonly impact: number;
   readonly weight: number;
+  /** False if the item has no current report. Its reason then only says for how long, which differs between items. */
+  readonly isFresh: boolean;
 }
 
 const shown = ({ state, fresh }: Pick<Status, 'state' | 'fresh'>): ObservedState => (fresh ? state : 'unknown');
@@ -107,8 +109,8 @@ const MERGE_THRESHOLD = 3;
 
 function mergeSimilar(rated: readonly Rated[]): Problem[] {
   const groups = new Map<string, Problem[]>();
-  for (const { ailing, weight } of rated) {
-    const trouble = reasonOf(ailing).replaceAll(/\d+ (?:s|min|h|d)\b/g, '');
+  for (const { ailing, weight, isFresh } of rated) {
+    const trouble = isFresh ? reasonOf(ailing) : '';
     const key = ailing.affected.length > 0 ? ailing.id : [ailing.kind, weight, ailing.state, trouble].join();
     const group = groups.get(key) ?? [];
     groups.set(key, group);
@@ -130,24 +132,29 @@ function mergeSimilar(rated: readonly Rated[]): Problem[] {
 export function listProblems({ services, nodes, alarms, redundancy }: Watched): Problem[] {
   const rated: Rated[] = [];
   const culprits = new Map<string, string>();
-  const rate = (ailing: Omit<Problem, 'affected' | 'alike'>, weight: number, load: number): void => {
+  const rate = (ailing: Omit<Problem, 'affected' | 'alike'>, weight: number, load: number, isFresh = true): void => {
     if (ailing.state === 'up') return;
     const impact = SEVERITY[ailing.state] * weight + Math.min(LOAD_CAP, load);
-    rated.push({ ailing: { ...ailing, affected: [], alike: [] }, impact, weight });
+    rated.push({ ailing: { ...ailing, affected: [], alike: [] }, impact, weight, isFresh });
   };
   for (const service of services) {
     const { id, name, spec, status } = service;
     const culprit = findCausingNode(service);
     if (culprit !== null) culprits.set(id, culprit);
     if (!spec.enabled || (status.fresh && shownState(status) === 'applying')) continue;
-    const { reason, since, activeConnections } = status;
-    rate({ id, name, kind: 'service', state: shown(status), reason, since }, KIND.service, activeConnections);
+    const { reason, since, activeConnections, fresh } = status;
+    rate({ id, name, kind: 'service', state: shown(status), reason, since }, KIND.service, activeConnections, fresh);
   }
   for (const { id, name, spec, status } of nodes) {
     if (spec.maintenance) continue;
     const weight = spec.roles.includes('director') ? KIND.director : KIND.node;
-    const { reason, since, connections } = status;
-    rate({ id, name, kind: 'node', state: shownNodeState({ spec, status }), reason, since }, weight, connections);
+    const { reason, since, connections, fresh } = status;
+    rate(
+      { id, name, kind: 'node', state: shownNodeState({ spec, status }), reason, since },
+      weight,
+      connections,
+      fresh,
+    );
   }
   if (redundancy !== undefined) {
     const silentIds = new Set(nodes.filter(hasGoneSilent).map(({ id }) => id));
