@@ -92,7 +92,7 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'scenarios/demonstration/demonstration.ts',
   },
   {
-    pattern: /^(installation|upgrade)\.md: /,
+    pattern: /^(installation|upgrade)\.md: (?!directorate rolling )/,
     count: 9,
     needs: 'systemd and apt',
     runBy: 'install/chapters.ts',
@@ -117,8 +117,8 @@ export const EXCEPTIONS: readonly Exception[] = [
     runBy: 'install/chapters/guides.ts',
   },
   {
-    pattern: /^maintenance\.md: directorate rolling /,
-    count: 5,
+    pattern: /^(maintenance|upgrade)\.md: directorate rolling /,
+    count: 6,
     needs: 'reboots and apt',
     runBy: 'install/chapters/rolling.ts',
   },
