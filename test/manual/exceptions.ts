@@ -93,7 +93,7 @@ export const EXCEPTIONS: readonly Exception[] = [
   },
   {
     pattern: /^(installation|upgrade)\.md: (?!directorate rolling )/,
-    count: 9,
+    count: 10,
     needs: 'systemd and apt',
     runBy: 'install/chapters.ts',
   },
