@@ -421,7 +421,9 @@ describe('every POST', () => {
     for (const route of routes.filter((one) => has(one, 'Idempotency-Key'))) {
       const [path, name] = [anywhere(route), nameOf(route)];
       const [key, other] = [randomUUID(), randomUUID()];
-      const first = { actorId, method: 'POST', url: `/api/v1${path}`, body: {} };
+      // The body of an upload is streamed, so only its URL identifies the request.
+      const body = path === '/upgrade-packages' ? null : {};
+      const first = { actorId, method: 'POST', url: `/api/v1${path}`, body };
       await service.claim({ ...first, key });
       await service.claim({ ...first, key: other, body: { other: true } });
       const [running, mismatched] = [

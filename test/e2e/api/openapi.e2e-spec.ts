@@ -178,10 +178,11 @@ describe('the OpenAPI document', () => {
 
   it('describes every body and every answer by a schema', () => {
     for (const { method, operationId, requestBody, responses, path } of operations()) {
-      const type = /(files\/content|upgrade-packages)$/.test(path) ? 'application/octet-stream' : 'application/json';
+      const type = path.endsWith('files/content') ? 'application/octet-stream' : 'application/json';
       const isBodiless = WITHOUT_BODY.some((ending) => path.endsWith(`/${ending}`));
       if ((method === 'post' || method === 'put' || method === 'patch') && !isBodiless) {
-        expect(requestBody?.content[type]?.schema, operationId).toBeDefined();
+        const bodyType = path.endsWith('upgrade-packages') ? 'application/octet-stream' : type;
+        expect(requestBody?.content[bodyType]?.schema, operationId).toBeDefined();
       }
       const good = Object.entries(responses).filter(([status]) => status.startsWith('2') && status !== '204');
       for (const [status, { content = {} }] of good) {

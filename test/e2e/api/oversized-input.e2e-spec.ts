@@ -79,9 +79,9 @@ describe('the lists and texts of request bodies', () => {
 
   it('are files only in the uploads, which are streamed and limited by the free space', () => {
     expect(stated.filter(({ kind }) => kind === 'file').map(({ path }) => path)).toEqual([
-      '/api/v1/upgrade-packages',
       '/api/v1/sites/{id}/files/content',
       '/api/v1/nodes/{id}/import-files/content',
+      '/api/v1/upgrade-packages',
     ]);
   });
 
