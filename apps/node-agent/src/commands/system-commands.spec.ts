@@ -102,6 +102,7 @@ describe("node.upgrade from the manager's repository", () => {
     await meanwhile(() => system.endUpgrade('succeeded'));
     await upgraded;
     expect(system.upgradeFiles?.paths).toEqual(['from-10.0.0.2.deb']);
+    expect(system.hasDownloads).toBe(false);
   });
 
   it('gives up after three minutes, with nothing installed', async () => {

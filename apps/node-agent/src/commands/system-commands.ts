@@ -53,6 +53,7 @@ export class SystemCommands {
       const message = `apt failed: ${output} (The full output is in ${UPGRADE_LOG}.) ${listFault ?? ''}`;
       throw new CommandFailed('upgrade-failed', message, null);
     }
+    await system.removeDownloads();
     const installed = await system.readAgentPackageVersion();
     if (installed !== null && /\d+\.\d+\.\d+/.exec(installed)?.[0] !== agentVersion) {
       await clock.sleep(RESTART_PATIENCE_MS);

@@ -1,3 +1,4 @@
+import { rm } from 'node:fs/promises';
 import { type InstalledPackage, PACKAGE_NAMES } from '#libs/contracts';
 import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
@@ -93,6 +94,11 @@ export class LinuxSystem implements SystemPort {
     return { paths, needsSources: error !== null || conflicts.length > 0 };
   }
 
+  /** The unit of the upgrade must not do this, because each of its commands empties the log. */
+  async removeDownloads(): Promise<void> {
+    await rm(DOWNLOADS, { recursive: true, force: true });
+  }
+
   async startUpgrade(attemptId: string, version: string | null, files?: PackageFiles): Promise<void> {
     const options = files?.needsSources === false ? WITHOUT_SOURCES : [];
     const wanted = [...options, ...(files?.paths ?? (await this.listWanted(version)))];
@@ -110,7 +116,6 @@ export class LinuxSystem implements SystemPort {
       `--property=StandardOutput=truncate:${UPGRADE_LOG}`,
       ...APT_ENVIRONMENT,
       COMPLETE_INTERRUPTED,
-      `--property=ExecStartPost=-rm -rf ${DOWNLOADS}`,
     ];
     const args = [...unit, '--', 'apt-get', 'install', '--only-upgrade', ...UNATTENDED_INSTALL, ...wanted];
     await this.commands.run({ program: 'systemd-run', args, timeoutMs: SYSTEMD_TIMEOUT_MS });

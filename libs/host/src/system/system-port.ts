@@ -33,6 +33,7 @@ export interface SystemPort {
   updatePackageLists(): Promise<void>;
   /** Downloads `version` of the installed Directorate packages. Rejects with apt's message. */
   downloadUpgrade(source: PackageSource, version: string | null): Promise<PackageFiles>;
+  removeDownloads(): Promise<void>;
   /**
    * Starts upgrading the installed Directorate packages to `version`, or to the newest one if it is null. They come from
    * `files`, or else from the host's apt sources. The upgrade continues when this process ends.

@@ -16,6 +16,7 @@ export class FakeSystem implements SystemPort {
   needsSources = false;
   /** The files that the latest upgrade installs. */
   upgradeFiles: PackageFiles | undefined;
+  hasDownloads = false;
   readonly installed: string[] = [];
   /** If set, installing packages fails with this output. */
   installFault: string | null = null;
@@ -39,9 +40,15 @@ export class FakeSystem implements SystemPort {
   }
 
   downloadUpgrade({ address }: PackageSource): Promise<PackageFiles> {
-    return this.repositoryAddresses.includes(address)
+    this.hasDownloads = this.repositoryAddresses.includes(address);
+    return this.hasDownloads
       ? Promise.resolve({ paths: [`from-${address}.deb`], needsSources: this.needsSources })
       : Promise.reject(new DomainError('command-failed', `Could not connect to ${address}`));
+  }
+
+  removeDownloads(): Promise<void> {
+    this.hasDownloads = false;
+    return Promise.resolve();
   }
 
   startUpgrade(attemptId: string, version: string | null, files?: PackageFiles): Promise<void> {
