@@ -89,6 +89,7 @@ describe("the manual's site", () => {
     expect(listTexts('commands.html', 'main').join()).not.toMatch(/\\[-([f]/);
     const operations = readFileSync(join(PROJECT, 'docs/api/openapi.json'), 'utf8').match(/^ {8}"operationId"/gm);
     expect(listTexts('operations.html', 'td')).toHaveLength(3 * (operations?.length ?? NaN));
+    expect(listTexts('operations.html', 'td').filter((text) => text.includes('`'))).toEqual([]);
   });
 });
 

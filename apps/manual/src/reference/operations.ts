@@ -22,12 +22,16 @@ function describeScopes({ security, 'x-required-scopes': scopes = [] }: Operatio
   return security.length === 0 ? 'no login' : 'any login';
 }
 
+/** A summary is plain text, except for names in backticks. */
+const describePurpose = ({ summary }: Operation): string =>
+  summary.replaceAll(/`[^`|]+`|[^`]+|`/g, (part) => (/^`.+`$/.test(part) ? part : escapeMarkdown(part)));
+
 /** Lists the operations of the API in Markdown, in one table for each tag. */
 export function describeOperations({ paths }: OpenApiDocument): string {
   const rows = Object.entries(paths).flatMap(([path, methods]) =>
     Object.entries(methods).map(([method, operation]) => ({
       tag: operation.tags.join(', '),
-      text: `| \`${method.toUpperCase()} ${path}\` | ${escapeMarkdown(operation.summary)} | ${describeScopes(operation)} |`,
+      text: `| \`${method.toUpperCase()} ${path}\` | ${describePurpose(operation)} | ${describeScopes(operation)} |`,
     })),
   );
   const tables = [...Map.groupBy(rows, ({ tag }) => tag)]
