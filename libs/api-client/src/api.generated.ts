@@ -6322,7 +6322,7 @@ export interface components {
         /** @enum {string} */
         SessionKind: "bearer" | "cookie";
         /** @enum {string} */
-        Scope: "cluster:read" | "cluster:write" | "nodes:read" | "nodes:write" | "addresses:read" | "addresses:write" | "services:read" | "services:write" | "services:drain" | "storage:read" | "storage:write" | "sites:read" | "sites:write" | "sms:read" | "sms:write" | "operations:read" | "commands:read" | "commands:write" | "events:read" | "alarms:read" | "alarms:write" | "health:read" | "users:read" | "users:write" | "tokens:read" | "tokens:write" | "audit:read" | "statistics:read" | "metrics:read" | "webhooks:read" | "webhooks:write" | "backups:write" | "accounts:read" | "accounts:write";
+        Scope: "cluster:read" | "cluster:write" | "nodes:read" | "nodes:write" | "addresses:read" | "addresses:write" | "services:read" | "services:write" | "services:drain" | "storage:read" | "storage:write" | "sites:read" | "sites:write" | "sms:read" | "sms:write" | "operations:read" | "commands:read" | "commands:write" | "events:read" | "alarms:read" | "alarms:write" | "health:read" | "users:read" | "users:write" | "tokens:read" | "tokens:write" | "audit:read" | "statistics:read" | "metrics:read" | "webhooks:read" | "webhooks:write" | "backups:write" | "accounts:read" | "accounts:write" | "packages:write";
         /** @enum {string} */
         UserRole: "admin" | "operator" | "viewer" | "customer";
         UserSpecView: {

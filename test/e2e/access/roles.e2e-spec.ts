@@ -84,7 +84,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   schedulers: 'services',
   capabilities: 'services',
   'rolling-run': 'cluster',
-  'upgrade-packages': 'cluster',
+  'upgrade-packages': 'packages',
   'high-availability': 'cluster',
   'check-trials': 'services',
   'service-templates': 'services',
@@ -126,6 +126,7 @@ const ROLES = ['admin', 'operator', 'viewer'] as const;
 type Role = (typeof ROLES)[number];
 const ADMIN_ONLY = [
   'backups:write',
+  'packages:write',
   'users:read',
   'users:write',
   'audit:read',

@@ -150,11 +150,14 @@ describe('before any node changes', () => {
     await untilPlan(/^(?![^]*Cannot start)/);
   });
 
-  it('refuses an upload of an operator, and one over the limit, without waiting for its body', async () => {
+  it('refuses an upload of an operator or a limited token, and one over the limit, without waiting for its body', async () => {
     const { admin, manager } = cluster;
     await admin.post('/users', { name: 'operator', password: 'a one-time password', spec: { role: 'operator' } });
     const operator = await manager.firstLogIn('operator', 'a one-time password', 'a password of their own');
     expect(await announce(1000, operator.token)).toMatch(/^403/);
+    const spec = { scopes: ['cluster:write'], expiresAt: new Date(Date.now() + 86_400_000).toISOString() };
+    const limited = (await admin.post('/tokens', { name: 'limited', spec })).body as { secret: string };
+    expect(await announce(1000, limited.secret)).toMatch(/^403/);
     expect(await announce(PACKAGE_MAX_BYTES + 1)).toMatch(/^413 .*a\.deb is larger than 256 MiB/);
   });
 

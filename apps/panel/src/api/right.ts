@@ -15,7 +15,7 @@ export interface Right {
   readonly needs: string | null;
 }
 
-const OF_ADMINS = /^(?:users:|audit:|webhooks:|cluster:write)/;
+const OF_ADMINS = /^(?:users:|audit:|webhooks:|backups:|packages:|cluster:write)/;
 
 /** Returns a sentence that names the user roles that have one of these scopes. */
 export const whoMay = (scopes: readonly Scope[]): string =>

@@ -8,9 +8,9 @@ import { Creates } from '../../platform/http/openapi.js';
 import { PackageUploads } from './package-uploads.js';
 import { PackageUploadQuery, toPackageView, UpgradePackageView } from './upgrade-package.dto.js';
 
-/** A package runs as root on every node, so this needs the scope that only admins have, and that no grant gives. */
+/** A package runs as root on every node, so this has a scope of its own, which only admins have. */
 @ApiTags('maintenance')
-@RequireScope('cluster:write')
+@RequireScope('packages:write')
 @Controller('api/v1/upgrade-packages')
 export class UpgradePackagesController {
   constructor(private readonly uploads: PackageUploads) {}

@@ -34,6 +34,7 @@ export const SCOPES = [
   'backups:write',
   'accounts:read',
   'accounts:write',
+  'packages:write',
 ] as const;
 export type Scope = (typeof SCOPES)[number];
 
@@ -49,6 +50,7 @@ const PRIVILEGED: readonly Scope[] = [
   'webhooks:read',
   'webhooks:write',
   'backups:write',
+  'packages:write',
 ];
 const viewer = SCOPES.filter((scope) => scope.endsWith(':read') && !PRIVILEGED.includes(scope));
 
