@@ -144,7 +144,8 @@ export async function writeBackupCredentials(
     former_credentials: replaced === undefined ? null : await encryptCredentials(replaced, cipher),
     former_passwords: await Promise.all(formerPasswords.map((former) => encrypt(former, cipher))),
   };
-  const [row = {}] = await tx.query<object[]>('SELECT * FROM backup_destination');
+  const [row] = await tx.query<object[]>('SELECT * FROM backup_destination');
+  if (row === undefined) return;
   const written = Object.entries(values).filter(([column]) => column in row);
   const assignments = written.map(([column], index) => `${column} = $${index + 1}`).join(', ');
   await tx.query(
