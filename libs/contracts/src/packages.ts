@@ -19,7 +19,13 @@ export const MOST_PACKAGES = 8;
 /** The path below which managers serve their apt repositories. */
 export const REPOSITORY_PATH = '/apt';
 
-export const installedPackage = z.object({ name: line(60), version: line(100), architecture: line(40) });
+export const installedPackage = z.object({
+  name: line(60),
+  version: line(100),
+  architecture: line(40),
+  /** Whether the admin has stopped its upgrades with `apt-mark hold`. */
+  isHeld: z.boolean().optional(),
+});
 export type InstalledPackage = z.infer<typeof installedPackage>;
 
 /** A signed apt repository that the managers serve. */

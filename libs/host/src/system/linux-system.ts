@@ -2,8 +2,10 @@ import { rm } from 'node:fs/promises';
 import { type InstalledPackage, PACKAGE_NAMES } from '#libs/contracts';
 import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
+import { awaitAptLock } from './apt-locks.js';
 import { downloadPackages } from './download-packages.js';
 import { readDpkgStamp } from './dpkg-stamp.js';
+import { readRelations } from './package-relations.js';
 import { simulateInstall } from './simulate-install.js';
 import {
   INSTALL_LOG,
@@ -57,6 +59,8 @@ const UNATTENDED_INSTALL = [
 ];
 /** Makes a unit complete any interrupted installation before it starts apt, which would otherwise refuse to work. */
 const COMPLETE_INTERRUPTED = '--property=ExecStartPre=-dpkg --configure --pending --force-confdef --force-confold';
+/** dpkg alone cannot complete an installation that was interrupted before all its packages were unpacked. */
+const FIX_BROKEN = `--property=ExecStartPre=-apt-get install --fix-broken --no-install-recommends ${UNATTENDED_INSTALL.join(' ')}`;
 
 /** Reboots through systemd, and upgrades with apt in a transient unit. */
 export class LinuxSystem implements SystemPort {
@@ -83,6 +87,7 @@ export class LinuxSystem implements SystemPort {
   }
 
   async updatePackageLists(): Promise<void> {
+    await awaitAptLock(this.commands, 'lists');
     // Without --error-on, apt only warns about an unreachable source, and the upgrade would find nothing newer.
     const args = ['update', '--quiet', '--error-on=any'];
     await this.commands.run({ program: 'apt-get', args, timeoutMs: UPDATE_TIMEOUT_MS });
@@ -94,14 +99,16 @@ export class LinuxSystem implements SystemPort {
     return { paths, needsSources: error !== null || conflicts.length > 0 };
   }
 
-  /** The unit of the upgrade must not do this, because each of its commands empties the log. */
   async removeDownloads(): Promise<void> {
     await rm(DOWNLOADS, { recursive: true, force: true });
   }
 
   async startUpgrade(attemptId: string, version: string | null, files?: PackageFiles): Promise<void> {
-    const options = files?.needsSources === false ? WITHOUT_SOURCES : [];
-    const wanted = [...options, ...(files?.paths ?? (await this.listWanted(version)))];
+    // If one of the host's sources has the version of a file, apt installs that source's package in place of the file.
+    const wanted = files ? [...WITHOUT_SOURCES, ...files.paths] : await this.listWanted(version);
+    const needsPreparation = files?.needsSources ?? (await simulateInstall(this.commands, wanted)).error !== null;
+    const preparations = needsPreparation ? await this.planPreparations(files?.paths ?? []) : [];
+    await awaitAptLock(this.commands, 'archives');
     // The unit of the previous upgrade stays loaded to keep its result, and occupies the name until it is released.
     const previous = await this.readUpgrade();
     if (previous?.state === 'succeeded') await this.systemctl(['stop', UNIT]);
@@ -113,9 +120,12 @@ export class LinuxSystem implements SystemPort {
       '--service-type=oneshot',
       '--no-block',
       '--remain-after-exit',
-      `--property=StandardOutput=truncate:${UPGRADE_LOG}`,
+      // With `truncate:`, each command of the unit would empty the log.
+      `--property=StandardOutput=append:${UPGRADE_LOG}`,
+      `--property=ExecStartPre=truncate --size=0 ${UPGRADE_LOG}`,
       ...APT_ENVIRONMENT,
       COMPLETE_INTERRUPTED,
+      ...preparations,
     ];
     const args = [...unit, '--', 'apt-get', 'install', '--only-upgrade', ...UNATTENDED_INSTALL, ...wanted];
     await this.commands.run({ program: 'systemd-run', args, timeoutMs: SYSTEMD_TIMEOUT_MS });
@@ -132,6 +142,7 @@ export class LinuxSystem implements SystemPort {
         stdin: ROUNDCUBE_ANSWERS,
         timeoutMs: UPDATE_TIMEOUT_MS,
       });
+    await awaitAptLock(this.commands, 'archives');
     const maskings = await Promise.all(unwantedUnits.map((name) => this.planMasking(name)));
     const unit = [
       '--unit=directorate-install.service',
@@ -143,7 +154,7 @@ export class LinuxSystem implements SystemPort {
       ...APT_ENVIRONMENT,
       ...maskings.flat(),
       COMPLETE_INTERRUPTED,
-      `--property=ExecStartPre=-apt-get install --fix-broken --no-install-recommends ${UNATTENDED_INSTALL.join(' ')}`,
+      FIX_BROKEN,
     ];
     const { exitCode, stderr } = await this.commands.run({
       program: 'systemd-run',
@@ -186,6 +197,13 @@ export class LinuxSystem implements SystemPort {
     return installed.map(({ name }) => (version === null || name === RUNTIME ? name : `${name}=${version}`));
   }
 
+  /** Returns the options of systemd-run that repair broken dependencies, and install those of the package files. */
+  private async planPreparations(paths: readonly string[]): Promise<string[]> {
+    const relations = await readRelations(this.commands, paths);
+    const satisfy = ['apt-get', 'satisfy', '--no-install-recommends', ...UNATTENDED_INSTALL, ...relations];
+    return relations.length === 0 ? [FIX_BROKEN] : [FIX_BROKEN, `--property=ExecStartPre=${satisfy.join(' ')}`];
+  }
+
   /**
    * Returns the options of systemd-run that mask a unit during an installation. The mask is permanent, so that a power
    * cut does not let the unit start. A marker file distinguishes such a leftover from an admin's mask, which must stay.
@@ -213,17 +231,18 @@ export class LinuxSystem implements SystemPort {
 
   /** A package that a failed upgrade has left unconfigured counts as installed, so that the next upgrade repairs it. */
   private async queryInstalledPackages(): Promise<InstalledPackage[]> {
+    const format = '${Package} ${db:Status-Status} ${Version} ${Architecture} ${db:Status-Want}\\n';
     const { stdout } = await this.commands.run({
       program: 'dpkg-query',
-      args: ['--show', '--showformat=${Package} ${db:Status-Status} ${Version} ${Architecture}\\n', ...PACKAGE_NAMES],
+      args: ['--show', `--showformat=${format}`, ...PACKAGE_NAMES],
       // The status is 1 if dpkg has never seen one of the packages.
       expectedExitCodes: [0, 1],
     });
     return stdout.split('\n').flatMap((line) => {
-      const [name = '', status = '', version = '', architecture = ''] = line.split(' ');
+      const [name = '', status = '', version = '', architecture = '', selection] = line.split(' ');
       return name === '' || status === 'not-installed' || status === 'config-files'
         ? []
-        : { name, version, architecture };
+        : { name, version, architecture, ...(selection === 'hold' && { isHeld: true }) };
     });
   }
 

@@ -91,6 +91,17 @@ describe('the plan of a rolling upgrade', () => {
     expect(plan.obstacles).toEqual([]);
   });
 
+  it('cannot start while apt would have to change a package that is on hold', () => {
+    const packages = [{ name: 'directorate-agent', version: '0.3.0', architecture: 'amd64', isHeld: true }];
+    const cluster = clusterOf([...nodes('m1', 'm2'), nodeOf('a', { report: reportOf({ packages }) })], [pair]);
+    expect(upgrade(cluster).obstacles).toEqual([
+      'a has packages on hold. Run "apt-mark unhold directorate-agent" there, or leave it out of the run.',
+    ]);
+    const terms = { ...DEFAULT_TERMS, manual: true };
+    expect(planRun(cluster, { kind: 'upgrade', version: '0.3.1', terms }).obstacles).toEqual([]);
+    expect([upgrade(cluster, '0.3.0').obstacles, reboot(cluster).obstacles]).toEqual([[], []]);
+  });
+
   it('drains a gateway unless it is the last one, and costs no outage on the only director', () => {
     const last = nodeOf('b', { isGateway: true, losses: [{ ...lost, kind: 'virtual-service' }] });
     const { steps } = upgrade(clusterOf([nodeOf('a', { isGateway: true }), last, nodeOf('c', { losses: [lost] })]));

@@ -114,5 +114,12 @@ function findObstacles(cluster: ClusterFacts, steps: readonly Step[], { kind, ve
   const open = steps.filter(isOpen);
   const ids = open.map(({ nodeId }) => nodeId);
   const faults = open.flatMap((step, index) => findOrderFault(step, version, cluster, ids.slice(0, index)) ?? []);
-  return [...silent, ...faults.slice(0, 1)];
+  const upgradedByApt = cluster.nodes.filter(({ id }) => open.some((step) => step.nodeId === id && !step.isManual));
+  return [...silent, ...upgradedByApt.flatMap(explainHold), ...faults.slice(0, 1)];
+}
+
+function explainHold({ name, report }: NodeFacts): string[] {
+  const held = report?.packages?.flatMap((one) => (one.isHeld === true ? one.name : [])) ?? [];
+  if (held.length === 0) return [];
+  return [`${name} has packages on hold. Run "apt-mark unhold ${held.join(' ')}" there, or leave it out of the run.`];
 }
