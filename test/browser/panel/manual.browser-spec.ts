@@ -1,7 +1,10 @@
+import { once } from 'node:events';
+import { createServer } from 'node:http';
 import { pathToFileURL } from 'node:url';
 import type { Browser, BrowserContext, Page } from 'playwright-core';
 import supertest from 'supertest';
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
+import { standbyAnswers } from '../../../apps/manager/src/platform/lease/standby-answers.js';
 import type { TestCluster } from '../../e2e/harness/cluster.js';
 import { addOwnedSite, startProvider } from '../../e2e/harness/hosting-provider.js';
 import { logInAs, openBrowser, originOf, PATIENCE_MS, takePicture } from '../../shared/clients/browser.js';
@@ -115,6 +118,28 @@ describe('the manual', () => {
     await search('all servers are lost');
     await page.getByRole('link', { name: 'Disaster recovery › All servers are lost' }).click();
     await expect(page.locator(':target').innerText()).resolves.toBe('All servers are lost');
+  });
+
+  it('can be read and searched on a standby manager', async () => {
+    const standby = createServer(standbyAnswers(() => 'manager-1')).listen(0, '127.0.0.1');
+    const activeOrigin = origin;
+    onTestFinished(() => {
+      origin = activeOrigin;
+      standby.close();
+    });
+    await once(standby, 'listening');
+    origin = originOf(standby);
+    await page.goto(origin);
+    await expectFit(page, 'standby-with-manual');
+    await page.getByRole('link', { name: 'Manual' }).click();
+    await page.waitForURL(`${origin}/manual/`);
+    await search('all servers are lost');
+    await page.getByRole('link', { name: 'Disaster recovery › All servers are lost' }).click();
+    await expect(page.locator(':target').innerText()).resolves.toBe('All servers are lost');
+    const [own, active] = await Promise.all(
+      [standby, cluster.manager.server].map((server) => supertest(server).get('/manual/')),
+    );
+    expect(own?.headers['content-security-policy']).toBe(active?.headers['content-security-policy']);
   });
 
   it("is sent compressed, once, and under the panel's policy", async () => {

@@ -24,3 +24,10 @@ it.each(['/', '/api/v1/nodes'])('shows the notice at %s instead of calling the p
   expect(text).not.toContain('manager-1');
   expect(text).not.toContain('10.0.0.5');
 });
+
+it('answers a path that is no valid URL', async () => {
+  const server = createServer(standbyAnswers(() => 'manager-1')).listen(0, '127.0.0.1');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  expect((await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}//`)).status).toBe(503);
+});

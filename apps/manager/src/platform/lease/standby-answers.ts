@@ -6,6 +6,7 @@ import { problemOf } from '#libs/nest-kit';
 import { PAGE_CSS } from '../pages/assets/page-style.js';
 import { ICON_SVG } from '../pages/assets/icon.js';
 import { escapeHtml, page } from '../pages/layout.js';
+import { findBuiltManual, withManual } from '../pages/serve-manual.js';
 
 interface Answer {
   readonly status: number;
@@ -19,15 +20,18 @@ const json = (status: number, body: object, type = 'application/json'): Answer =
   body: JSON.stringify(body),
 });
 
-/** The request handler of a standby manager. It names the active manager, unless `notice` says that there is none. */
+/**
+ * The request handler of a standby manager. It serves the manual, and otherwise names the active manager, unless
+ * `notice` says that there is none.
+ */
 export function standbyAnswers(
   inCharge: () => string,
   notice: () => string | null = () => null,
   panelUrl: () => string | null = () => null,
 ): RequestListener {
-  return (request, response) => {
+  return withManual(findBuiltManual(), (request, response) => {
     request.resume();
-    const { pathname } = new URL(request.url ?? '/', 'http://standby');
+    const pathname = URL.parse(request.url ?? '/', 'http://standby')?.pathname ?? '/';
     const { status, type, body } = answerTo(pathname, inCharge(), notice(), panelUrl());
     response.writeHead(status, {
       'content-type': type,
@@ -37,7 +41,7 @@ export function standbyAnswers(
       ...(status === 503 ? { 'retry-after': '5' } : {}),
     });
     response.end(request.method === 'HEAD' ? undefined : body);
-  };
+  });
 }
 
 function answerTo(path: string, inCharge: string, notice: string | null, panelUrl: string | null): Answer {

@@ -1,6 +1,8 @@
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import type { FastifyInstance } from 'fastify';
+import type { RequestListener } from 'node:http';
+import { fastify as createFastify, type FastifyInstance } from 'fastify';
+import { secureHeaders } from '../http/headers/security-headers.js';
 import { besideProgram } from './beside-program.js';
 import { type BuiltFile, listBuiltFiles } from './built-files.js';
 import { type CodedFile, compressed, sendCoded } from './coded-file.js';
@@ -53,4 +55,16 @@ export function serveManual(fastify: FastifyInstance, directory: string | null):
     if (request.headers['if-none-match'] === file.etag) return reply.code(304).send();
     return sendCoded(request, reply, file, 'no-cache');
   });
+}
+
+/** Serves the manual on a standby manager, and passes all other requests to `otherwise`. */
+export function withManual(directory: string | null, otherwise: RequestListener): RequestListener {
+  const fastify = createFastify();
+  secureHeaders(fastify);
+  serveManual(fastify, directory);
+  const ready = fastify.ready();
+  return (request, response) => {
+    if (/^\/manual($|[/?])/.test(request.url ?? '')) void ready.then(() => fastify.routing(request, response));
+    else otherwise(request, response);
+  };
 }
