@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { hash, randomBytes } from 'node:crypto';
-import { readdir, readFile, writeFile } from 'node:fs/promises';
-import { type IncomingMessage, request } from 'node:http';
+import { readdir, readFile, statfs, writeFile } from 'node:fs/promises';
+import { type ClientRequest, type IncomingMessage, request } from 'node:http';
 import { join } from 'node:path';
 import { buffer, text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
@@ -53,8 +53,12 @@ async function writeCopy(name: string, change: (contents: Buffer) => Buffer): Pr
   return path;
 }
 
-/** Announces an upload of `bytes`, sends none of them, and returns the answer. */
-async function announce(bytes: number, token = cluster.admin.token): Promise<string> {
+/** Announces an upload of `bytes`, and returns the answer. Only `send` writes any of them. */
+async function announce(
+  bytes: number,
+  token = cluster.admin.token,
+  send?: (call: ClientRequest) => Promise<void>,
+): Promise<string> {
   const { port } = cluster.manager.server.address() as AddressInfo;
   const headers = { authorization: `Bearer ${token ?? ''}`, 'content-length': bytes };
   const call = request({
@@ -66,7 +70,7 @@ async function announce(bytes: number, token = cluster.admin.token): Promise<str
   });
   const { promise, resolve, reject } = Promise.withResolvers<IncomingMessage>();
   call.on('response', resolve).on('error', reject).flushHeaders();
-  const answer = await promise;
+  const [answer] = await Promise.all([promise, send?.(call)]);
   return `${answer.statusCode ?? 0} ${await text(answer).finally(() => call.destroy())}`;
 }
 
@@ -186,6 +190,39 @@ describe('the repository', () => {
     await cluster.restart(() => expect(download()).rejects.toThrow(/Failed to fetch/));
     expect(await sumsOf(await download())).toEqual(await sumsOf([agent, runtime]));
   }, 240_000);
+
+  it('stays whole if an upload breaks off, or if the disk fills up during one', async () => {
+    const { admin, manager } = cluster;
+    const { stateDir } = manager.config;
+    const [before, contents] = [await countStored(), await readFile(runtime)];
+    const readUsedBlocks = (): Promise<number> => statfs(stateDir).then(({ blocks, bfree }) => blocks - bfree);
+    const interrupt = (action: (call: ClientRequest) => Promise<unknown>): Promise<string> =>
+      announce(contents.length, admin.token, async (call) => {
+        call.write(contents.subarray(0, 1000));
+        await expect.poll(readUsedBlocks).toBeGreaterThan(0);
+        await action(call);
+      });
+    const listReasons = (): Promise<unknown[]> =>
+      manager.query(`SELECT after ->> 'reason' AS reason FROM audit_entry WHERE subject_name = 'a.deb'`);
+    await run('mount', ['-t', 'tmpfs', '-o', 'size=300m', 'small', stateDir]);
+    try {
+      await expect(interrupt((call) => Promise.resolve(call.destroy()))).rejects.toThrow('socket hang up');
+      await expect.poll(listReasons).toContainEqual({ reason: 'a.deb was not received completely.' });
+      await expect.poll(readUsedBlocks).toBe(0);
+      const answer = await interrupt(async (call) => {
+        await run('mount', ['-o', 'remount,size=1m', stateDir]);
+        call.end(contents.subarray(1000));
+      });
+      expect(answer).toMatch(/^409 .*a\.deb was not stored, because the manager's disk is full/);
+      await expect.poll(readUsedBlocks).toBe(0);
+      const large = await writeCopy('large.deb', () => Buffer.alloc(40 * 2 ** 20));
+      expect(await cli(`upgrade ${large}`, 5)).toContain('large.deb needs 376 MiB of free space');
+    } finally {
+      await run('umount', ['--lazy', stateDir]);
+    }
+    expect(await countStored()).toBe(before);
+    expect(await sumsOf(await download())).toEqual(await sumsOf([agent, runtime]));
+  });
 
   it('is served by a standby manager too', async () => {
     const config = { ...cluster.manager.config, apiPort: await freePort(), httpPort: 0, httpSocket: undefined };
