@@ -1,6 +1,6 @@
 export { AdaptiveWindow } from './session/adaptive-window.js';
 export { RequestFault, UnwritableRequest } from './session/pending.js';
-export { Session, type Incoming, type SessionOptions } from './session/session.js';
+export { LONGEST_PDU, Session, type Incoming, type SessionOptions } from './session/session.js';
 export {
   alphabetOf,
   BINARY_CODING,

@@ -12,4 +12,4 @@ export {
   type UploadLogin,
 } from './proftpd.js';
 export { keyBlobOf, keyFingerprintOf } from './ssh-wire.js';
-export { renderAuthorizedKeys, renderShellPam, renderShellUsers, renderSshd } from './sshd.js';
+export { renderAuthorizedKeys, renderShellPam, renderShellUsers, renderSshd, SESSIONS_PER_CONNECTION } from './sshd.js';

@@ -1,6 +1,8 @@
 import type { UploadLogin } from './proftpd.js';
 import { decodeStrings } from './ssh-wire.js';
 
+export const SESSIONS_PER_CONNECTION = 10;
+
 export interface SshdPlaces {
   /** The directory with `keys`, `empty` and the scripts. The sites' users must be able to search it. */
   readonly run: string;
@@ -39,7 +41,7 @@ LoginGraceTime 30
 MaxStartups 200
 PerSourceMaxStartups 20
 PerSourceNetBlockSize 32:64
-MaxSessions 10
+MaxSessions ${SESSIONS_PER_CONNECTION}
 # This ends the sessions of vanished clients, and keeps idle ones in the table of the director.
 ClientAliveInterval 60
 ClientAliveCountMax 3

@@ -7,7 +7,7 @@ import { run } from '../../../apps/cli/src/run.js';
 import { type ApiClient, type ProblemBody, problemOf } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
 import type { TestManager } from '../harness/manager.js';
-import { listStatedSizes, readApiDocument, type StatedSize } from '../harness/stated-sizes.js';
+import { listStatedSizes, readApiDocument, type StatedSize } from '../../shared/stated-sizes.js';
 import type { Stores } from '../harness/stores.js';
 
 const MEBIBYTE = 1024 * 1024;

@@ -3,7 +3,7 @@ import { problemOf } from '../harness/api-client.js';
 import { apiRoutes } from '../harness/api-routes.js';
 import type { TestCluster } from '../harness/cluster.js';
 import { addOwnedSite, type OwnedSite, requireAccepted, startProvider } from '../harness/hosting-provider.js';
-import { listStatedSizes, readApiDocument } from '../harness/stated-sizes.js';
+import { listStatedSizes, readApiDocument } from '../../shared/stated-sizes.js';
 
 const ANY = { 'if-match': '*' };
 const HALF_AN_EMOJI = 'a\ud83d';

@@ -4,12 +4,12 @@ import { DomainError } from '#libs/errors';
 import { schemaFaults } from '#libs/nest-kit';
 import { FLASH_CODING } from '#libs/smpp';
 import { KEY_MS, type Submission } from '../intake/intake.js';
-import { MESSAGES_MAX } from '../intake/limits.js';
+import { MESSAGES_MAX, TEXT_CHARACTERS_MAX } from '../intake/limits.js';
 
 const message = z.strictObject({
   to: z.string().max(60),
   from: z.string().max(21).optional(),
-  text: z.string().max(39_015),
+  text: z.string().max(TEXT_CHARACTERS_MAX),
   class: z.enum(SMS_CLASSES).optional(),
   flash: z.boolean().optional(),
   sendAt: z.iso.datetime({ offset: true }).optional(),

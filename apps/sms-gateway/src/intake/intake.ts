@@ -57,7 +57,7 @@ export interface IntakeOptions {
 /** How long an idempotency key is remembered. The manager's API remembers its own keys for as long. */
 export const KEY_MS = 86_400_000;
 const RETRY_SECONDS = 2;
-const LONGEST_DELAY_MS = 30 * 86_400_000;
+export const LONGEST_DELAY_MS = 30 * 86_400_000;
 /** A sender that phones can show: up to 20 digits, or up to 11 characters. */
 const SENDER = /^(\+?\d{1,20}|[^\p{Cc}\p{Cf}\u2028\u2029]{1,11})$/u;
 

@@ -25,9 +25,9 @@ interface Login {
   readonly passwordHash: string | null;
 }
 
-const SIZE_BYTES = 1024 * 1024;
-const MOST_RECIPIENTS = 100;
-const MOST_CLIENTS = 500;
+export const SIZE_BYTES = 1024 * 1024;
+export const MOST_RECIPIENTS = 100;
+export const MOST_CLIENTS = 500;
 const CLOSE_MS = 5000;
 
 /**

@@ -7,7 +7,7 @@ import { submissionOf } from './submission.js';
 
 /** ESME_RINVNUMDESTS and ESME_RINVDLNAME, section 5.1.3. */
 const [NO_DESTINATIONS, UNKNOWN_LIST] = [0x33, 0x34];
-const MOST_DESTINATIONS = 255;
+export const MOST_DESTINATIONS = 255;
 
 /**
  * Accepts a message for each number. The response lists the refused numbers, and is an error itself if all were

@@ -28,13 +28,15 @@ export interface SessionOptions {
   readonly onRequest?: (request: Incoming, session: Session) => void;
 }
 
+/** In octets. A payload has at most 65,535. */
+export const LONGEST_PDU = 70_000;
+
 const DEFAULTS = {
   window: 10,
   responseTimeoutMs: 60_000,
   enquireAfterMs: 30_000,
   enquireTimeoutMs: 10_000,
-  // A payload has at most 65,535 octets.
-  longestPdu: 70_000,
+  longestPdu: LONGEST_PDU,
   mostIncoming: 1000,
   onRequest: (request: Incoming, session: Session): void => {
     if (request.command !== 'outbind' && request.command !== 'alert_notification') {

@@ -3,7 +3,7 @@ import { Injectable } from '@nestjs/common';
 import { actions, advise, DomainError } from '#libs/errors';
 import type { FastifyReply } from 'fastify';
 
-const MOST_STREAMS = 256;
+export const MOST_STREAMS = 256;
 const BUSY_SECONDS = 10;
 const CHECK_MS = 10_000;
 /** A client that reads nothing for this long is disconnected. It can resume from its last event. */

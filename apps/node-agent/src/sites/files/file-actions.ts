@@ -31,9 +31,9 @@ interface RunningAction {
   readonly connection: Duplex;
 }
 
-const ACTIONS_PER_SITE = 8;
+export const ACTIONS_PER_SITE = 8;
 /** Each action holds one of the connections that the agent's HTTPS port accepts. */
-const ACTIONS_PER_NODE = 64;
+export const ACTIONS_PER_NODE = 64;
 /** The time in which a worker may remove its unfinished files. */
 const CLEANUP_MS = 10_000;
 const KEEP_ALIVE_MS = 10_000;

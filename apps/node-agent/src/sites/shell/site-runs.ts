@@ -22,9 +22,9 @@ interface KnownRun {
 
 export const RUNS_PER_SITE = 4;
 /** The reader of each run holds one of the connections that the agent's HTTPS port accepts. */
-const RUNS_PER_NODE = 24;
+export const RUNS_PER_NODE = 24;
 /** The rest is kept for operators. */
-const OWNERS_RUNS_PER_NODE = 20;
+export const OWNERS_RUNS_PER_NODE = 20;
 const KEEP_ENDED_MS = 300_000;
 /** Bounds the memory of output that nobody reads. */
 const ENDED_PER_SITE = 8;

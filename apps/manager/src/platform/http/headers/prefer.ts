@@ -1,7 +1,7 @@
 import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 
-const LONGEST_WAIT_SECONDS = 60;
+export const LONGEST_WAIT_SECONDS = 60;
 
 /** The wait time in seconds from a Prefer header (RFC 7240, `wait=N`): 0 if absent, and at most 60. */
 export function waitSecondsOf(header: string | undefined): number {

@@ -6,15 +6,17 @@ import { IsLine, Optional } from '../bodies/text.js';
 const TAG_LIST = /^[a-zA-Z0-9._:=/-]+(,[a-zA-Z0-9._:=/-]+)*$/;
 const tagList = { message: 'must be a comma-separated list of tags' };
 
+export const PAGE_ITEMS_MAX = 500;
+
 /** The pagination parameters of a list. */
 export class PageQuery {
   /** The maximum number of items to return, up to 500. */
-  @ApiPropertyOptional({ default: 50, minimum: 1, maximum: 500, type: 'integer' })
+  @ApiPropertyOptional({ default: 50, minimum: 1, maximum: PAGE_ITEMS_MAX, type: 'integer' })
   @Optional()
   @Type(() => Number)
   @IsInt()
   @Min(1)
-  @Max(500)
+  @Max(PAGE_ITEMS_MAX)
   limit = 50;
 
   /** Where the page starts: `page.next` or `page.prev` from the same list with the same sort order. */

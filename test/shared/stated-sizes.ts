@@ -35,7 +35,7 @@ export interface StatedSize {
 }
 
 export const readApiDocument = (): ApiDocument =>
-  JSON.parse(readFileSync(new URL('../../../docs/api/openapi.json', import.meta.url), 'utf8')) as ApiDocument;
+  JSON.parse(readFileSync(new URL('../../docs/api/openapi.json', import.meta.url), 'utf8')) as ApiDocument;
 
 /** Every list and free text of every request body, with the maximum that the OpenAPI document states for it. */
 export function listStatedSizes({ paths, components }: ApiDocument): StatedSize[] {
