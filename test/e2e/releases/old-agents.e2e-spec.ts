@@ -8,6 +8,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
 import { readManagerConfig } from '#libs/config';
 import { type CommandEnvelope, KNOWN_SECTIONS } from '#libs/contracts';
+import { changeSettings } from '#libs/installation';
 import { init } from '../../../apps/manager/src/init/init.js';
 import { installedSite } from '../../../apps/manager/src/installation/site.js';
 import { oldAgentsPermissionFile } from '../../../apps/manager/src/init/upgrade.js';
@@ -67,7 +68,8 @@ describe('an upgrade while two nodes have older agents than the last release', (
         files.push(`${source}.deb`);
       }
       const options = [`--root=${root}`, `--log=${root}/log`, '--force-script-chrootless'];
-      const { stderr } = await run('dpkg', [...options, '--install', ...files]).catch((error: unknown) => {
+      const env = { ...process.env, PATH: `${root}/bin:${process.env['PATH'] ?? ''}` };
+      const { stderr } = await run('dpkg', [...options, '--install', ...files], { env }).catch((error: unknown) => {
         return error as { readonly stderr: string };
       });
       return stderr;
@@ -78,7 +80,7 @@ describe('an upgrade while two nodes have older agents than the last release', (
     const writeSettings = (url: string): Promise<void> =>
       writeFile(
         join(root, 'etc/directorate/manager.env'),
-        `DIRECTORATE_STATE_DIR=${stateDir}\nDATABASE_URL="${url}"\n`,
+        changeSettings('', { DIRECTORATE_STATE_DIR: stateDir, DATABASE_URL: url }),
       );
 
     beforeEach(async () => {
@@ -103,6 +105,44 @@ describe('an upgrade while two nodes have older agents than the last release', (
       const order = { mode: 'standby', databaseUrl: release.stores.postgres.url };
       await writeFile(join(stateDir, 'pair.json'), JSON.stringify(order));
       expect(await install(NEXT)).toContain(NAMED);
+    });
+
+    describe('with a password that needs quotes', () => {
+      const PASSWORD = `se'cr$et"\\+:@ é`;
+      const ENCODED = encodeURIComponent(PASSWORD);
+      const setPassword = (password = ''): Promise<unknown> =>
+        database.rows(`ALTER ROLE CURRENT_USER PASSWORD '${password.replaceAll("'", "''")}'`);
+      const readPassword = (url: string): string | undefined =>
+        readManagerConfig({ ...release.stores.environment(), DATABASE_URL: url }).database.password;
+      const readPlace = (): string => release.stores.postgres.url.replace(/.*@/, '');
+
+      beforeAll(() => setPassword(PASSWORD));
+      afterAll(() => setPassword(readPassword(release.stores.postgres.url)));
+      beforeEach(async () => {
+        const recorder = `#!/bin/sh\necho "$@" >>${root}/arguments\nexec /usr/bin/psql "$@"\n`;
+        await mkdir(join(root, 'bin'));
+        await writeFile(join(root, 'bin/psql'), recorder, { mode: 0o755 });
+        await writeFile(join(root, 'arguments'), '');
+      });
+
+      it.each([
+        ['encoded', () => `postgres://directorate:${ENCODED}@${readPlace()}`],
+        ['partly encoded', () => `postgres://directorate:se'cr$et"\\+:@%20é@${readPlace()}`],
+        ['as a parameter', () => `postgres://directorate@${readPlace()}&password=${ENCODED.replace('%20', '+')}`],
+      ])('reads it %s, as the manager does, and keeps it out of the arguments of psql', async (_form, makeUrl) => {
+        expect(readPassword(makeUrl())).toBe(PASSWORD);
+        await writeSettings(makeUrl());
+        expect(await install(NEXT)).toContain(NAMED);
+        const given = await readFile(join(root, 'arguments'), 'utf8');
+        expect(given).toContain('postgres://directorate@');
+        expect(given).not.toContain("se'cr");
+      });
+
+      it('keeps the password of a client key out of the arguments too', async () => {
+        await writeSettings(`postgres://directorate:${ENCODED}@${readPlace()}&sslpassword=secret`);
+        expect(await install(NEXT)).toContain('could not be read');
+        expect(await readFile(join(root, 'arguments'), 'utf8')).toBe('');
+      });
     });
 
     it('goes on after the command that its message names, and later packages need no permission', async () => {
