@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { z } from 'zod';
 import { type ApiClient, type Schemas, unwrap } from '#libs/api-client';
 import type { MachineRole } from '#libs/domain';
 import { DomainError } from '#libs/errors';
@@ -13,6 +14,8 @@ export const POLL_MS = 1000;
 const PATIENCE_MS = 1_800_000;
 export const AGAIN = 'Run the same command again; it continues from here.';
 
+const addResult = z.object({ warnings: z.array(z.string()).default([]) });
+
 /** Makes the manager's host a node with at least these roles, and waits for its first report. */
 export async function joinOwnHost(
   api: ApiClient,
@@ -25,9 +28,8 @@ export async function joinOwnHost(
   const { data: present } = await read();
   if (present?.status.membership !== 'member') {
     const body = { joinKey, roles: [...roles], acceptWarnings: true };
-    const { log } = await finish(api, unwrap(await api.POST('/api/v1/nodes', { body })).body);
-    for (const { line } of log.filter((one) => one.line.startsWith('warn: ')))
-      print(line.replace('warn: ', 'Warning       '));
+    const { result } = await finish(api, unwrap(await api.POST('/api/v1/nodes', { body })).body);
+    for (const warning of addResult.parse(result).warnings) print(`Warning       ${warning}`);
   } else if (!roles.every((role) => present.spec.roles.includes(role))) {
     const body = { spec: { roles: [...new Set([...present.spec.roles, ...roles])] } };
     unwrap(await api.PATCH('/api/v1/nodes/{id}', { params: { path, header: { 'If-Match': '*' } }, body }));

@@ -16,8 +16,8 @@ export class JoinTest {
     private readonly operations: OperationsService,
   ) {}
 
-  /** Throws `node-test-failed` if the node does not pass. Each warning or failure is written to the operation's log. */
-  async pass(operationId: string, node: ReachedNode, machine: Machine, acceptWarnings: boolean): Promise<void> {
+  /** Returns the accepted warnings, or throws `node-test-failed`. The operation's log gets each warning or failure. */
+  async pass(operationId: string, node: ReachedNode, machine: Machine, acceptWarnings: boolean): Promise<string[]> {
     const isOurs = node.facts.memberOf !== null;
     const checks = await this.checksOf(node, machine);
     // The membership check is ignored for a node that already belongs to this cluster, so that the node can join again
@@ -27,7 +27,8 @@ export class JoinTest {
       await this.operations.log(operationId, `${result}: ${title}: ${measured}`);
     }
     const verdict = worstResult(bad);
-    if (verdict === 'pass' || (verdict === 'warn' && acceptWarnings)) return;
+    if (verdict === 'pass' || (verdict === 'warn' && acceptWarnings))
+      return bad.map(({ title, measured }) => `${title}: ${measured}`);
     throw refusal(bad, verdict);
   }
 

@@ -65,7 +65,7 @@ export class LeaveRequests implements OnModuleInit, OnApplicationShutdown {
     const [known] = (await this.tasks.running(machineId)).filter(({ kind }) => kind === 'remove');
     if (known !== undefined) return known;
     const { name, joinedAt } = await this.machines.get(machineId);
-    // Agents before release 0.4 keep reporting a request after their node has left and joined again.
+    // An unsupported agent that was left running can still report the request of an earlier membership.
     if (joinedAt !== null && requestAgeMs > this.clock.now().getTime() - joinedAt.getTime())
       return { refusal: `The request to leave is from before ${name} joined the cluster. Run the command again.` };
     const actor = { ...SYSTEM_ACTOR, userName: `root on ${name}` };
@@ -90,7 +90,9 @@ function newsOf({ state, steps, log, error }: Operation): Omit<LeavingNews, 'req
   if (state === 'failed')
     return { state, text: `${error?.message ?? 'The removal failed.'} ${error?.hint ?? ''}`.trim() };
   const step = steps.find((one) => one.state === 'running');
-  const left = step?.name === 'wait' ? log.findLast(({ line }) => / established, /.test(line)) : undefined;
+  // While the removal waits, it logs what is left whenever that changes.
+  const since = step?.name === 'wait' ? step.startedAt : null;
+  const left = since === null ? undefined : log.findLast(({ at, isRoutine }) => at >= since && isRoutine !== true);
   const title = step?.title ?? 'Waiting for the manager';
   return { state: 'running', text: left === undefined ? title : `${title}: ${left.line}` };
 }

@@ -57,7 +57,8 @@ export class AddNodeTask extends TaskHandler {
   async run(task: NodeTask<AddInput>): Promise<void> {
     const { operationId, machineId } = task;
     const machine = await this.machines.get(machineId);
-    if (machine.state === 'joining') await this.enrol(task, machine);
+    let warnings: readonly string[] = [];
+    if (machine.state === 'joining') warnings = await this.enrol(task, machine);
     else for (const name of STEPS_OF_ENROLMENT) await this.operations.complete(operationId, name);
     await this.step(operationId, 'first-contact', () => this.machineWait.forReport(operationId, machineId));
     await this.step(operationId, 'configuration', async () => {
@@ -65,15 +66,18 @@ export class AddNodeTask extends TaskHandler {
       await this.machineWait.forAnswers(operationId, undefined, lateIds);
       await this.machineWait.forSections(operationId, machineId);
     });
-    await this.operations.succeed(operationId, { nodeId: machineId });
+    await this.operations.succeed(operationId, { nodeId: machineId, ...(warnings.length > 0 && { warnings }) });
   }
 
-  private async enrol(task: NodeTask<AddInput>, machine: Machine): Promise<void> {
+  /** Returns the warnings of the node's test. */
+  private async enrol(task: NodeTask<AddInput>, machine: Machine): Promise<string[]> {
     const { operationId, machineId, input } = task;
     const key = readTaskKey(task, this.clock.now());
     const node = await this.step(operationId, 'reach', () => this.reach(key, input.addresses));
     await this.admission.recordFacts(machineId, key, node.facts);
-    await this.step(operationId, 'test', () => this.joinTest.pass(operationId, node, machine, input.acceptWarnings));
+    const warnings = await this.step(operationId, 'test', () =>
+      this.joinTest.pass(operationId, node, machine, input.acceptWarnings),
+    );
     const certificate = await this.step(operationId, 'certificate', async () =>
       this.enrolments.certify(machineId, await node.client.csr()),
     );
@@ -82,6 +86,7 @@ export class AddNodeTask extends TaskHandler {
       await node.client.enrol(await this.enrolments.make(machine, certificate, password));
       await this.admission.admitNode(operationId, machine);
     });
+    return warnings;
   }
 
   private async step<T>(operationId: string, name: StepName, work: () => Promise<T>): Promise<T> {
