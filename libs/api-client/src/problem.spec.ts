@@ -22,10 +22,6 @@ describe(problemFrom.name, () => {
     });
   });
 
-  it('finds the refused item in the answer of a manager up to 0.3', () => {
-    expect(problemFrom(409, { detail: 'Item 7: It is in use.' }).item).toEqual({ index: 6, detail: 'It is in use.' });
-  });
-
   it.each([undefined, null, 'Bad gateway', 42, [], { errors: 'none' }])('builds a problem from the body %j', (body) => {
     expect(problemFrom(502, body)).toMatchObject({
       status: 502,

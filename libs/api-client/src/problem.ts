@@ -37,7 +37,7 @@ export function problemFrom(status: number, body: unknown): ApiProblem {
     hint: text(fault['hint']),
     remedy: readRemedy(fault['remedy']),
   }));
-  const { index, detail } = isRecord(record['item']) ? record['item'] : parseFormerItem(text(record['detail']));
+  const { index, detail } = isRecord(record['item']) ? record['item'] : {};
   return new ApiProblem(
     status,
     text(record['code']) ?? 'unknown',
@@ -48,12 +48,6 @@ export function problemFrom(status: number, body: unknown): ApiProblem {
     readRemedy(record['remedy']),
     typeof index === 'number' && typeof detail === 'string' ? { index, detail } : undefined,
   );
-}
-
-/** Managers up to 0.3 name the refused item of a change set only in their message. */
-function parseFormerItem(message = ''): Record<string, unknown> {
-  const [, place, detail] = /^Item (\d+): (.*)$/s.exec(message) ?? [];
-  return place === undefined ? {} : { index: Number(place) - 1, detail };
 }
 
 function isRecord(value: unknown): value is Record<string, unknown> {

@@ -136,7 +136,7 @@ export const commandPayloads = {
   'cpanel.import': cpanelImport,
   /**
    * Unpack the backup of a whole account in the import directory, and describe the account. The commands `account.*`
-   * are repeatable, except `account.publish`, and need message version 4.
+   * are repeatable, except `account.publish`.
    */
   'account.unpack': accountBackup,
   /** Copy an account from a running server by SSH, and describe it. */
@@ -163,7 +163,7 @@ export const commandPayloads = {
   'mail.examine-cpanel': cpanelMailQuestion,
   /** Add the messages of a cPanel backup to the mailboxes of the same addresses. Repeatable. */
   'mail.import-cpanel': cpanelMailImport,
-  /** Add the messages on another IMAP server to mailboxes. Repeatable. This and the next four need message version 4. */
+  /** Add the messages on another IMAP server to mailboxes. Repeatable. */
   'mail.fetch-imap': imapFetch,
   /** List the client addresses that are blocked after wrong passwords. Repeatable. */
   'mail.list-blocks': z.strictObject({}),

@@ -40,8 +40,7 @@ export const directorVirtualService = z.object({
   name: name,
   key: virtualServiceKey,
   /**
-   * The packets that the director marks for a firewall-mark service. Absent if another program sets the mark. Needs
-   * message version 2.
+   * The packets that the director marks for a firewall-mark service. Absent if another program sets the mark.
    */
   packets: servicePackets.optional(),
   config: virtualServiceConfig,

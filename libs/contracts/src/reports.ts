@@ -261,7 +261,7 @@ export const machineReport = z.object({
   installedPackages: z.array(installedPackage).max(16).optional(),
   /** The sections of the machine document that the agent knows. */
   sections: z.array(line(40)).max(64).optional(),
-  /** The stores that this node hosts. This field and the storage and site fields below need message version 2. */
+  /** The stores that this node hosts. */
   stores: z.array(observedStore).max(64).optional(),
   storeReplica: observedReplica.optional(),
   mounts: z.array(observedMount).max(64).optional(),

@@ -36,7 +36,7 @@ import { overlaySection } from './overlay.js';
 import { webToolsSection } from './web-tools.js';
 
 /**
- * The parts of the machine document that were added after message version 2. An agent reports the names that it knows
+ * The optional parts of the machine document, each with a name of its own. An agent reports the names that it knows
  * and is sent no others, so a new part needs no new version: add an optional field here and a title below.
  */
 export const documentSections = z.object({

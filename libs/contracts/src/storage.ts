@@ -104,7 +104,7 @@ export const keptStore = z.object({
   folders: z.array(storeDirectory).max(10_000),
   /**
    * Directories to delete for good, both their archives and, if they still exist, the directories themselves. An old copy
-   * has `movedAt`, and is kept if it has changed since then. That field needs message version 4.
+   * has `movedAt`, and is kept if it has changed since then.
    */
   purged: z
     .array(z.object({ name: directoryName, uid: siteUid, movedAt: instant.optional() }))

@@ -193,7 +193,7 @@ function nextDecision(input: PoolInput, shares: ReadonlyMap<string, Share>): num
   return soonest([...[...shares.values()].map(({ nextInMs }) => nextInMs), ...ejections]);
 }
 
-/** Appends the kernel's actual state as the last link of a chain. Managers up to 0.3 match ", as decided.". */
+/** Appends the kernel's actual state as the last link of a chain. */
 export function withKernel(
   causes: readonly Cause[],
   kernelWeight: number | null,

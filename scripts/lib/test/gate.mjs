@@ -9,7 +9,7 @@
 export const GATE_UNITS = [
   // The static checks that need Debian packages
   'languages',
-  // The data and the clients of earlier releases
+  // The data of all releases, and the clients of the last one
   'test/e2e/releases/backups.e2e-spec.ts',
   'test/e2e/releases/calls.e2e-spec.ts',
   'test/e2e/releases/hosting.e2e-spec.ts',

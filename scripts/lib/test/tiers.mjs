@@ -101,7 +101,7 @@ export const QUICK_TIERS = [
   check('format', 'formatting (oxfmt)', [bin('oxfmt'), '--check']),
   check('perl', 'Perl programs compile without warnings, with only perl-base', node('scripts/check-perl.mjs')),
   check('words', 'no retired word in docs, messages or comments', node('scripts/check-words.mjs')),
-  check('api-breaks', 'clients of earlier releases keep working', node('scripts/api-breaks.mjs')),
+  check('api-breaks', 'clients of the last release keep working', node('scripts/api-breaks.mjs')),
   check(
     'api-document',
     'the OpenAPI document and the client match the code',

@@ -239,7 +239,7 @@ describe('a user', () => {
       expect(await own.getByLabel('Services per change').isDisabled()).toBe(true);
       await own.goto('/panel/services/new');
       await own.getByText('This is for operators and admins.').waitFor();
-      for (const path of ['settings?tab=webhooks', 'users']) {
+      for (const path of ['settings/webhooks', 'users']) {
         await own.goto(`/panel/${path}`);
         await own.getByText('This is for admins only.').waitFor();
       }
@@ -361,9 +361,9 @@ describe('settings', () => {
   });
 
   it('for the kernel show what a kernel lacks, with the name of the director', async () => {
-    await page.goto('/panel/settings?tab=directors');
+    await page.goto('/panel/settings/directors');
     await page.getByText('Current value: 900 s (in use).').waitFor();
-    await page.goto('/panel/settings?tab=kernel');
+    await page.goto('/panel/settings/kernel');
     await page.getByText('1 (in use)').first().waitFor();
     await page.getByText('Not supported by the kernel of director-1.').waitFor();
     expect(await page.getByRole('button', { name: `Edit ${LACKING}` }).getAttribute('aria-disabled')).toBe('true');
@@ -378,7 +378,7 @@ describe('settings', () => {
   });
 
   it('for webhooks show the secret once, send a test and show the response', async () => {
-    await page.goto('/panel/settings?tab=webhooks');
+    await page.goto('/panel/settings/webhooks');
     await page.getByRole('button', { name: 'Add a webhook' }).click();
     await page.getByLabel('Name').fill('chat');
     await page.getByLabel('URL').fill(`${originOf(receiver)}/hook`);

@@ -45,7 +45,7 @@ describe('external users', () => {
   it('are configured on a card, log in with a button, and are marked in the user list', async () => {
     await logInAs(page, 'admin', 'a password for tests only');
     await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
-    await page.goto('/panel/settings?tab=users');
+    await page.goto('/panel/settings/users');
     const ldap = page.getByRole('form', { name: 'LDAP directory' });
     await ldap.getByRole('button', { name: 'Active Directory' }).click();
     expect(await ldap.getByLabel('User name attribute').inputValue()).toBe('sAMAccountName');

@@ -23,7 +23,7 @@ beforeAll(async () => {
   await admin.put('/cluster', { name: 'main', spec: { topology: 'one-nic', quorumIp: '192.0.2.10' } });
   browser = await openBrowser();
   page = await openAdminPage(browser, originOf(manager.server));
-  await page.goto('/panel/settings?tab=manager');
+  await page.goto('/panel/settings/manager');
 });
 beforeEach(() => {
   tellPageOnFailure(page);

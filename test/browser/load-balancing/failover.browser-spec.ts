@@ -40,7 +40,7 @@ afterAll(async () => {
 
 describe('automatic failover in the settings', () => {
   it('can be enabled, shows which director holds the virtual IPs, and hands them over with a click', async () => {
-    await page.goto('/panel/settings?tab=directors');
+    await page.goto('/panel/settings/directors');
     await page.getByText('Fail over virtual IPs between directors').click();
     await eventually('both directors to be told', 20_000, () =>
       Promise.resolve(pair.second.state?.sections?.failover !== undefined),
@@ -64,7 +64,7 @@ describe('automatic failover in the settings', () => {
     await expectFit(page, 'redundancy-settings');
     await page.getByRole('button', { name: 'Save' }).click();
     await page.getByText('Every role and shared virtual IP can fail over').waitFor();
-    await page.goto('/panel/settings?tab=directors');
+    await page.goto('/panel/settings/directors');
   });
 
   it('runs a drill with a click, and shows the outage of each failover and the heartbeats', async () => {

@@ -105,7 +105,7 @@ describe('two users who edit the same object see each other’s change, and keep
   });
 
   it('for a user source', async () => {
-    await page.goto('/panel/settings?tab=users');
+    await page.goto('/panel/settings/users');
     const form = page.getByRole('form').first();
     await form.getByRole('textbox').nth(2).fill('cn=reader,dc=example');
     await meanwhile('patch', '/user-sources', { spec: { ldap: { baseDn: 'dc=example' } } });

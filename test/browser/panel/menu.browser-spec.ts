@@ -1,6 +1,5 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { SETTINGS_TABS } from '../../../apps/panel/src/pages/administration/settings-tabs.js';
 import { SITE_TABS } from '../../../apps/panel/src/pages/sites/site-tabs.js';
 import { takePicture, tellPageOnFailure } from '../../shared/clients/browser.js';
 import { expectFit } from '../harness/looks.js';
@@ -95,10 +94,7 @@ describe('the menu', () => {
 
   it('keeps the URLs of earlier releases', async () => {
     expect(await readRoutes()).toEqual(expect.arrayContaining(RELEASED_PATHS));
-    for (const tab of [...SETTINGS_TABS, 'unknown']) {
-      await page.goto(`/panel/settings?tab=${tab}`);
-      await page.waitForURL(`**/panel/settings/${tab === 'unknown' ? 'changes' : tab}`);
-    }
+    await page.goto('/panel/settings');
     await page.getByRole('heading', { name: 'Change control' }).waitFor();
   });
 });

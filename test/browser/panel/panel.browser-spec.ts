@@ -312,7 +312,7 @@ describe('the panel', () => {
   });
 
   it('keeps the chosen tab in sight on a phone', async () => {
-    await page.goto('/panel/settings?tab=manager');
+    await page.goto('/panel/settings/manager');
     await page.setViewportSize({ width: 360, height: 740 });
     try {
       const tab = page.getByRole('navigation', { name: 'Settings' }).getByRole('link', { name: 'Manager' });

@@ -107,7 +107,7 @@ export async function leaveByManager({ callAgent, clock, print }: LeaveChannel):
       printIfNew(text);
     } else if (isLate) {
       await callAgent('POST', '/leave/withdrawal');
-      print(warning('it does not answer the request '));
+      print(warning('it does not answer the request'));
       return 'alone';
     }
     await clock.sleep(POLL_MS);

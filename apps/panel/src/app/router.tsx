@@ -1,7 +1,6 @@
 import { createRootRoute, createRoute, createRouter, redirect, type RouteComponent } from '@tanstack/react-router';
 import { BrokenPage, NoSuchPage } from '../ui/broken.js';
 import { DashboardPage } from '../pages/monitoring/dashboard/dashboard.js';
-import { SETTINGS_TABS } from '../pages/administration/settings-tabs.js';
 import { lazyPage } from './lazy-page.js';
 import { Shell } from './shell.js';
 
@@ -322,11 +321,8 @@ const access = [
   createRoute({
     getParentRoute: parent,
     path: '/settings',
-    validateSearch: ({ tab }: { tab?: unknown }): { tab?: unknown } => ({ tab }),
-    // Earlier releases had the tab in the query string.
-    beforeLoad: ({ search }): void => {
-      const tab = SETTINGS_TABS.find((one) => one === search.tab) ?? 'changes';
-      redirect({ to: `/settings/${tab}`, replace: true, throw: true });
+    beforeLoad: (): void => {
+      redirect({ to: '/settings/changes', replace: true, throw: true });
     },
   }),
   page('/settings/changes', SettingsPage),

@@ -27,6 +27,8 @@ export interface SpoolOptions {
 
 /** The limit for the messages, and again for the deliveries. Both are also kept in memory. */
 const BYTES_MAX = 128 * 1024 * 1024;
+/** A configuration that release 0.2 stored has no limits for the spool. */
+const NO_LIMITS = 'the spool waits for a current configuration from the manager';
 /** A small write can succeed on a full disk, in a block that is only partly used. This one needs new blocks. */
 const TEST_WRITE_BYTES = 64 * 1024;
 
@@ -58,7 +60,7 @@ export class Spool {
   /** Why the spool cannot accept messages, or null if it can. */
   get refusal(): string | null {
     const limits = this.options.limits();
-    if (limits === undefined) return 'the manager is too old to merge a spool';
+    if (limits === undefined) return NO_LIMITS;
     if (!this.isOpen || !this.isWritable) return this.fault ?? 'the spool is not open';
     const isFull =
       this.messages.size + this.firstWrites.size >= limits.mostMessages || this.messages.bytes >= BYTES_MAX;
@@ -118,7 +120,7 @@ export class Spool {
   }
 
   async defer(delivery: Delivery): Promise<void> {
-    if (this.options.limits() === undefined) throw new JournalUnavailable('the manager is too old to merge a spool');
+    if (this.options.limits() === undefined) throw new JournalUnavailable(NO_LIMITS);
     if (this.deliveries.bytes >= BYTES_MAX) throw new JournalUnavailable(this.noteFault('the spool is full'));
     await this.write(this.deliveries, newId(), delivery);
     await this.applyOptOut(delivery);

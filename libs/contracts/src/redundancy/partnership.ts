@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { ip, line, port } from '../values.js';
 
-/** Agents know `ipmi` and `apc` from message version 3 on. */
 export const FENCE_KINDS = ['redfish', 'pve', 'vmware_rest', 'ipmi', 'apc'] as const;
 
 /** A device that can power a node off. */

@@ -48,7 +48,7 @@ export const writerRole = z.object({
   addresses: z.array(z.object({ address: ip, prefixLength: z.int().min(1).max(128), uplinkIp, virtualMac })).max(64),
   /** Services from the node's own catalogue that run on the holder. */
   services: z.array(name).max(64),
-  /** Sent only to the role's candidates, and only from message version 3 on. */
+  /** Sent only to the role's candidates. */
   health: identityHealth.optional(),
   /** If true, standbys keep the addresses and services up all the time, behind their closed gate. */
   isPreloaded: z.boolean(),
@@ -77,7 +77,7 @@ export const writerRolesSection = z.object({
   roles: z.array(writerRole).max(256),
   /** Until this time, no role moves automatically. */
   disabledUntil: instant.nullable(),
-  /** Whether holders may keep their roles without the arbiter. Set only if no agent would ignore their reservations. */
+  /** Whether holders may keep their roles without the arbiter. A document that release 0.2 stored lacks it. */
   hasFailsafe: z.boolean().optional(),
   /** The holder checks that its router delivers packets for a role's addresses. */
   checksRouter: z.boolean().optional(),

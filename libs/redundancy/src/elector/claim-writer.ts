@@ -49,7 +49,8 @@ export class ClaimWriter {
     const writes = [...versioned.replace(value, session.leaseId), ...this.reserve(clusterState, claim)];
     const addressOwners = clusterState.addressOwners();
     const gainsAddress = claim.holds.some(({ addresses }) => addresses.some((one) => !addressOwners.has(one)));
-    // To an agent of release 0.2, the roles of a deleted claim are vacant, so restoring them competes with its campaign.
+    // An unsupported agent may have been left running (release 0.2). It campaigns for the roles of a deleted claim, so
+    // restoring them must compete with its campaign, or a role would get two holders.
     const isRestoring = versioned.entry === undefined && claim.holds.length > 0;
     if (fresh !== undefined || gainsAddress || isRestoring) {
       conditions.push(...clusterState.claimSequence().unchanged());

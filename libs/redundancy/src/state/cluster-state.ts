@@ -19,11 +19,11 @@ const claim = z.object({
   readyFor: z.array(z.string()),
   offers: z.array(ofTerm.extend({ machineId: z.string(), cause, troubledMs: z.number().optional() })),
   accepts: z.array(ofTerm),
-  /** The roles in whose network the node has no link. Agents of release 0.2 omit it. */
+  /** The roles in whose network the node has no link. Absent if there are none. */
   noLinkFor: z.array(z.string()).optional(),
 });
 
-/** What a claim holds, on the agent's long lease. Agents of release 0.2 neither write nor read it. */
+/** What a claim holds, on the agent's long lease. */
 const reservation = claim.pick({ machineId: true, holds: true }).extend({ leaseSeconds: z.number() });
 
 /** Records who last won a role. It has no lease, so it outlives the winner. */
@@ -112,7 +112,7 @@ export class ClusterState {
 
   /**
    * Returns the reservation from which a deleted claim may be restored. There is none if another node has won one of its
-   * roles since, which an agent of release 0.2 does without waiting.
+   * roles since. An unsupported agent that was left running (release 0.2) ignores reservations, and can do that.
    */
   restorable(claimId: string): StoredReservation | undefined {
     const orphan = this.orphans.find((one) => one.claimId === claimId);

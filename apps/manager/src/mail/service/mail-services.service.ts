@@ -130,7 +130,7 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
     if (fault !== null) throw refuse('address', fault);
     const prefixLength = prefixLengthFor(address, nodes[0]);
     if (prefixLength === undefined)
-      throw new DomainError('conflict', 'No node has the roles mail and app-server, and an agent that supports mail.', {
+      throw new DomainError('conflict', 'No node that has finished joining has the roles mail and app-server.', {
         hint: 'Give these roles to the nodes that should run the service.',
       });
     const canRunAlone = nodes.length === 1 && nodes[0]?.sections?.includes('singleMail') === true;

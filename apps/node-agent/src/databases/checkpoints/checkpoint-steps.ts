@@ -54,8 +54,9 @@ export const emptyDatabase = (sql: Sql, name: string, { collation, comment }: Da
   sql('CREATE OR REPLACE DATABASE ?? COLLATE ? COMMENT ?', [name, collation, comment]);
 
 /**
- * While these records exist, the users of the databases are locked out. An agent of release 0.3 does not know that, and
- * unlocks them. It also deletes unknown users from the owners table, so an entry there shows that no such agent has run.
+ * While these records exist, the users of the databases are locked out. Records can be left from a time when an agent
+ * of release 0.3 had the database and unlocked its users. That agent also deleted unknown users from the owners table,
+ * so the entry there proves that the site has not written since. Without that proof, a rollback deletes no table.
  */
 export async function recordCheckpoints(sql: Sql, runId: string, names: readonly string[]): Promise<void> {
   await sql(CREATE_CHECKPOINTS_TABLE);
