@@ -20,6 +20,7 @@ export {
 export {
   ASK_PROVIDER,
   describeCodeToOwner,
+  OwnerConflict,
   ownerMessageOf,
   SERVER_UNAVAILABLE,
   toOwnerError,

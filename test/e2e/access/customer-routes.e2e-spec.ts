@@ -1,9 +1,11 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { orderAccount } from '../harness/accounts.js';
 import type { ApiClient } from '../harness/api-client.js';
 import { type ApiRoute, apiRoutes } from '../harness/api-routes.js';
 import type { TestCluster } from '../harness/cluster.js';
-import { requireAccepted, startProvider } from '../harness/hosting-provider.js';
+import { NODE_TEXT, startFailingNode } from '../harness/failing-node.js';
+import { NODE, requireAccepted, startProvider } from '../harness/hosting-provider.js';
+import { queueTls } from '../harness/queue-tls.js';
 
 const password = 'a password for the test';
 
@@ -96,7 +98,7 @@ const readConfiguration = () =>
 
 beforeAll(async () => {
   routes = (await apiRoutes()).filter(({ isPublic }) => !isPublic);
-  cluster = await startProvider();
+  cluster = await startProvider({ redisTls: queueTls });
   for (const name of ['anna', 'boris']) customers.set(name, await addCustomer(name));
 });
 afterAll(() => cluster.stop());
@@ -172,24 +174,67 @@ function listMessages(value: unknown, field = ''): string[] {
   return Object.entries(value ?? {}).flatMap(([key, item]) => listMessages(item, key));
 }
 
-// The node has no agent, so most states and many refusals have a reason that concerns the cluster.
-it('tells a customer who asks for that nothing about the cluster, on any route', async () => {
-  const { client } = customers.get('anna') as Customer;
-  const open = routes.filter(
-    (route) => OPEN.test(`${route.method} ${tailOf(route)}`) && !/^\/(sessions|users|tokens)/.test(tailOf(route)),
+/** Sends the example requests for the customer's own objects, and lists what the answers say about the cluster. */
+async function findLeaks(name: string, chosen: readonly ApiRoute[], prefer?: string): Promise<string[]> {
+  const { client } = customers.get(name) as Customer;
+  const leaks: string[] = [];
+  for (const route of chosen) {
+    const query = OWNED.includes(tailOf(route).slice(1)) && route.method === 'GET' ? `?site=${name}` : '';
+    const { body, text }: { body: unknown; text: string } = await send(client, route, name, query, prefer);
+    const found = [
+      ...listMessages(body).filter((one) => OF_THE_CLUSTER.test(one)),
+      ...(text.includes(NODE_TEXT) ? [text] : []),
+    ];
+    leaks.push(...found.map((one) => `${route.path}: ${one}`));
+  }
+  return leaks;
+}
+
+const listSiteRoutes = (...methods: string[]): ApiRoute[] =>
+  routes.filter(
+    (route) =>
+      methods.includes(route.method) &&
+      OPEN.test(`${route.method} ${tailOf(route)}`) &&
+      !/^\/(sessions|users|tokens)/.test(tailOf(route)),
   );
-  const findLeaks = async (chosen: readonly ApiRoute[], prefer?: string): Promise<string[]> => {
-    const leaks: string[] = [];
-    for (const route of chosen) {
-      const query = OWNED.includes(tailOf(route).slice(1)) && route.method === 'GET' ? '?site=anna' : '';
-      const messages = listMessages((await send(client, route, 'anna', query, prefer)).body);
-      leaks.push(...messages.filter((text) => OF_THE_CLUSTER.test(text)).map((text) => `${route.path}: ${text}`));
-    }
-    return leaks;
-  };
-  const reads = open.filter(({ method }) => method === 'GET');
-  const deletions = open.filter(({ method }) => method === 'DELETE').toReversed();
-  const changes = open.filter(({ method }) => method !== 'GET' && method !== 'DELETE');
-  expect((await findLeaks(reads)).length).toBeGreaterThan(10);
-  expect(await findLeaks([...reads, ...changes, ...reads, ...deletions], 'owner-wording')).toEqual([]);
+
+describe("a customer who asks for the owner's wording learns nothing about the cluster, on any route,", () => {
+  async function expectNoLeaks(name: string, prefer: string): Promise<void> {
+    const [reads, changes] = [listSiteRoutes('GET'), listSiteRoutes('POST', 'PUT', 'PATCH')];
+    expect((await findLeaks(name, reads)).length).toBeGreaterThan(10);
+    const all = [...reads, ...changes, ...reads, ...listSiteRoutes('DELETE').toReversed()];
+    expect(await findLeaks(name, all, prefer)).toEqual([]);
+  }
+
+  // Most states and many refusals then have a reason that concerns the cluster.
+  it('while the node has no agent', () => expectNoLeaks('anna', 'owner-wording'));
+
+  it('while the node reports faults and fails every command', { timeout: 240_000 }, async () => {
+    const node = await startFailingNode(cluster, NODE.id, NODE.name);
+    onTestFinished(() => node.stop());
+    const { client, ids } = customers.get('boris') as Customer;
+    const readDatabase = async () => (await client.get(`/databases/${ids['databases']}`)).text;
+    await expect.poll(readDatabase, { timeout: 120_000 }).toContain(NODE_TEXT);
+    await expectNoLeaks('boris', 'owner-wording, wait=2');
+    expect([...node.receivedTypes]).toEqual(
+      expect.arrayContaining([
+        'mail.erase-mailbox',
+        'backup.list',
+        'htaccess.examine',
+        'mail.measure-mailboxes',
+        'mail.test',
+      ]),
+    );
+
+    const own = await cluster.database.rows<{ id: string }>(`SELECT id FROM operation WHERE actor ->> 'userId' = $1`, [
+      ids['users'],
+    ]);
+    const readAll = async (headers: Record<string, string>): Promise<string[]> =>
+      (await Promise.all(own.map(({ id }) => client.call('get', `/operations/${id}`, headers)))).map(
+        ({ text }) => text,
+      );
+    expect((await readAll({})).join()).toContain(NODE_TEXT);
+    const shown = await readAll({ prefer: 'owner-wording' });
+    expect(shown.filter((text) => text.includes(NODE_TEXT) || text.includes(NODE.name))).toEqual([]);
+  });
 });

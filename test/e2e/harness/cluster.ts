@@ -54,8 +54,8 @@ export class TestCluster {
   }
 
   /** Starts a cluster with the virtual IP 192.0.2.80 and no agents. Only the test answers the manager's commands. */
-  static async startWithNodes(machines: readonly SilentMachine[]): Promise<TestCluster> {
-    const cluster = await TestCluster.start();
+  static async startWithNodes(machines: readonly SilentMachine[], options: ClusterOptions = {}): Promise<TestCluster> {
+    const cluster = await TestCluster.start(options);
     for (const { id, name, role, address } of machines)
       await insertMachine(cluster.database, { id, name, roles: [role], addresses: [{ address, prefixLength: 24 }] });
     await cluster.setUp();

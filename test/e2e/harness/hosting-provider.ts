@@ -1,8 +1,13 @@
 import { KNOWN_SECTIONS } from '#libs/contracts';
 import type { ApiClient } from './api-client.js';
-import { TestCluster } from './cluster.js';
+import { type ClusterOptions, TestCluster } from './cluster.js';
 
-const NODE = { id: '01J00000000000000000000001', name: 'node-1', role: 'app-server', address: '10.77.0.11' } as const;
+export const NODE = {
+  id: '01J00000000000000000000001',
+  name: 'node-1',
+  role: 'app-server',
+  address: '10.77.0.11',
+} as const;
 const ONE_TIME = 'good for one login';
 
 export interface OwnedSite {
@@ -22,8 +27,8 @@ export async function requireAccepted(request: PromiseLike<{ status: number; tex
 }
 
 /** Starts a cluster with a store, databases, DNS and mail. Its node has no agent. */
-export async function startProvider(): Promise<TestCluster> {
-  const cluster = await TestCluster.startWithNodes([NODE]);
+export async function startProvider(options: ClusterOptions = {}): Promise<TestCluster> {
+  const cluster = await TestCluster.startWithNodes([NODE], options);
   const { admin, database } = cluster;
   await database.rows(
     `UPDATE machine SET facts = $1, roles = '{app-server,dns,mail}', hostname = 'web1.nodes.example'`,

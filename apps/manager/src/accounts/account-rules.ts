@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { KINDS } from '#libs/kinds';
 import type { ChangeFrame } from '../changes/change-propagator.js';
 import { ConfigurationHistory } from '../changes/model/configuration-history.js';
@@ -112,7 +112,7 @@ function assertConsistent(accounts: readonly Account[], sites: readonly SiteEnti
       });
     const served = sites.filter(({ accountId, state }) => accountId === id && state !== 'archived');
     if (spec.state === 'terminated' && served.length > 0)
-      throw new DomainError('conflict', `The account ${name} is terminated, so it cannot serve ${namesIn(served)}.`, {
+      throw new OwnerConflict(`The account ${name} is terminated, so it cannot serve ${namesIn(served)}.`, {
         hint: 'Resume the account first.',
       });
   }

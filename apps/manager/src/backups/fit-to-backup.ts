@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { rowsOf } from '../platform/database/rows-of.js';
 import type { Order } from './orders.js';
 import { isPartial, nameParts } from './restore-terms.js';
@@ -55,7 +55,7 @@ export async function fitToBackup(
       })),
     };
   const message = `The backup ${backup} does not have ${[...lacking, ...skipped].map(({ title }) => title).join(' and ')}. Nothing was restored.`;
-  throw new DomainError('conflict', message, { hint: 'Choose another backup, or restore only the other parts.' });
+  throw new OwnerConflict(message, { hint: 'Choose another backup, or restore only the other parts.' });
 }
 
 /** Whether this is an extra backup that has all parts that its user had chosen. */

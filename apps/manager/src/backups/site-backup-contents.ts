@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { backupDirectory, type BackupList, backupList } from '#libs/contracts';
-import { DomainError, messageOf, ownerMessageOf } from '#libs/errors';
+import { DomainError, messageOf, OwnerConflict, ownerMessageOf } from '#libs/errors';
 import { MachineQuestions, QuestionFailed } from '../fleet/commands/machine-questions.js';
 import type { Actor } from '../platform/actor/actor.js';
 import { SitesService } from '../sites/core/sites.service.js';
@@ -38,7 +38,7 @@ export class SiteBackupContents {
     const path = toSitePath(input.path ?? '', site.name, '/path');
     const { holders, warnings } = await this.holders.find(site, { databases: [] });
     const [holder] = holders;
-    if (!holder?.store) throw new DomainError('conflict', warnings.join(' '));
+    if (!holder?.store) throw new OwnerConflict(warnings.join(' '));
     const asking = this.questions.queryNode(actor, {
       ...addressTo(holder),
       type: 'backup.browse',

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { ChangesService } from '../changes/changes.service.js';
 import { assertNoTransfer } from '../databases/objects/database-transfers.js';
 import { CommandOutbox } from '../fleet/commands/command-outbox.js';
@@ -69,7 +69,7 @@ export class SiteBackups {
   async undo(actor: Actor, siteId: string, dryRun: boolean): Promise<Sent> {
     const { id, name } = await this.sites.getUnarchived(siteId);
     const last = await findUndoableRestore(this.transactor.reader, id);
-    if (last === null) throw new DomainError('conflict', `${name} has no restore that can be undone.`);
+    if (last === null) throw new OwnerConflict(`${name} has no restore that can be undone.`);
     const { files, databases, settings, requestedAt, backup, isUndo } = last.terms;
     const parts = {
       files: files !== null,
@@ -95,7 +95,7 @@ export class SiteBackups {
     // No node restores zones, but only the nodes know the time of the backup.
     const asked = chosen.length > 0 ? chosen : (await this.holders.find(site, {})).holders;
     const { backups, warnings, times } = await this.contents.queryHolders(actor, site, asked);
-    if (warnings.length > 0) throw new DomainError('conflict', warnings.join(' '));
+    if (warnings.length > 0) throw new OwnerConflict(warnings.join(' '));
     const { holders, skipped } = await fitToBackup(
       this.transactor.reader,
       backups,
@@ -129,7 +129,7 @@ export class SiteBackups {
     { mayBeNone = false } = {},
   ): Promise<readonly Holder[]> {
     const { holders, warnings } = await this.holders.find(site, choice);
-    if (warnings.length > 0) throw new DomainError('conflict', warnings.join(' '));
+    if (warnings.length > 0) throw new OwnerConflict(warnings.join(' '));
     if (holders.length === 0 && !mayBeNone)
       throw new DomainError('invalid-input', 'Choose the files or at least one database.');
     return holders;

@@ -1,7 +1,7 @@
 import type { EntityManager } from 'typeorm';
 import { DNS_HEALTH } from '#libs/contracts';
 import { isInZone } from '#libs/dns';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { DOMAIN_MAX_LENGTH, DOMAIN_TOO_LONG } from '#libs/sites';
 import { type Actor, mayDo } from '../platform/actor/actor.js';
 import { objectName } from '../platform/actor/granted-object.js';
@@ -35,7 +35,7 @@ export async function assertDomainIsFree(tx: EntityManager, domain: string, site
       site.id,
     ],
   );
-  if (parents.length > 0) throw new DomainError('conflict', `${domain} is below a domain of another site.`, USE_PARENT);
+  if (parents.length > 0) throw new OwnerConflict(`${domain} is below a domain of another site.`, USE_PARENT);
 }
 
 async function assertNoOverlap(tx: EntityManager, domain: string, site: SiteEntity): Promise<void> {
@@ -50,7 +50,7 @@ async function assertNoOverlap(tx: EntityManager, domain: string, site: SiteEnti
   );
   if (other === undefined) return;
   const which = other.siteId === site.id ? `the zone ${other.domain}` : 'a zone of another site';
-  throw new DomainError('conflict', `${domain} overlaps with ${which}.`, USE_PARENT);
+  throw new OwnerConflict(`${domain} overlaps with ${which}.`, USE_PARENT);
 }
 
 /** The owner of a zone decides where all names below it lead, so a grant is not enough if others use such a name. */

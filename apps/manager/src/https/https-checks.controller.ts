@@ -3,7 +3,7 @@ import { Controller, HttpCode, Post, Query, Res } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import type { FastifyReply } from 'fastify';
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { clientNameOf } from '#libs/mail';
 import { ChangesService } from '../changes/changes.service.js';
 import type { Actor } from '../platform/actor/actor.js';
@@ -60,8 +60,7 @@ export class HttpsChecksController {
         await this.store.makeDue(tx, id);
         for (const domain of site.domains) await this.store.makeDue(tx, clientNameOf(domain));
         const status = await this.readStatus(tx, site);
-        if (status.state === 'off')
-          throw new DomainError('conflict', `${site.name} gets no certificate. ${status.reason}`);
+        if (status.state === 'off') throw new OwnerConflict(`${site.name} gets no certificate. ${status.reason}`);
         return { subject: { type: 'site', id, name: site.name }, before: null, after: null, object: status };
       },
     });

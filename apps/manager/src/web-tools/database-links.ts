@@ -1,6 +1,6 @@
 import { createHash, timingSafeEqual } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { encryptAdminerTicket } from '#libs/pki';
 import { Authenticator } from '../access/authentication/authenticator.js';
 import { ChangesService } from '../changes/changes.service.js';
@@ -41,10 +41,10 @@ export class DatabaseLinks {
     const database = await this.databases.get(id);
     const site = (await readOwningSites(this.transactor.reader, [database]))(database);
     if (site.state !== 'active')
-      throw new DomainError('conflict', `The databases of ${site.name} are locked, because the site is ${site.state}.`);
+      throw new OwnerConflict(`The databases of ${site.name} are locked, because the site is ${site.state}.`);
     await assertSitesAreRecovered(this.transactor.reader, [site]);
     const { url, obstacle } = await this.conditions.read('adminer', actor);
-    if (obstacle !== null) throw new DomainError('conflict', obstacle);
+    if (obstacle !== null) throw new OwnerConflict(obstacle);
     const subject = { type: 'database', id, name: database.name };
     await this.changes.store({
       actor,

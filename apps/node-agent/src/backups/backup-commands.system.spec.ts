@@ -134,6 +134,7 @@ describe.runIf(process.getuid?.() === 0)('the backup of a site', { timeout: 300_
     for (const name of [...ofOwner, ofAnotherDatabase]) await writeFile(join(directory, name), '');
     await restore({ store: null, hidesDestination: true });
     const [dump = ''] = /\S+\.sql\.gz/.exec(lines.at(-1) ?? '') ?? [];
+    expect(lines.at(-1)).not.toContain(directory);
     expect((await readdir(directory)).sort()).toEqual([...others, ...ofOwner.slice(1), basename(dump)].sort());
     await node.agent.transfers.import({ serviceId: server.id, database: shop.name, file: basename(dump) });
   });

@@ -17,9 +17,7 @@ export class RepositoryQuestions {
   /** A slow `read` goes on after the refusal, and fills the caches for the next attempt. */
   async answer<T>(read: () => Promise<T>): Promise<T> {
     if (this.running === AT_ONCE)
-      throw new RestoreRefused('node-busy', 'Earlier requests are still reading the backups. Try again shortly.', {
-        forOwner: 'Earlier requests are still reading the backups. Try again shortly.',
-      });
+      throw new RestoreRefused('node-busy', 'Earlier requests are still reading the backups. Try again shortly.');
     this.running += 1;
     const reading = read().finally(() => (this.running -= 1));
     return withTimeLimit(this.clock, PATIENCE_MS, 'Reading', (signal) => Promise.race([reading, refuseAfter(signal)]));

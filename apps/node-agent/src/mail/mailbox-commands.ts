@@ -1,5 +1,5 @@
 import { MAIL_ANSWER_MAX } from '#libs/contracts';
-import { DomainError, SERVER_UNAVAILABLE } from '#libs/errors';
+import { DomainError, OwnerConflict, SERVER_UNAVAILABLE } from '#libs/errors';
 import { mailboxHomeOf, type MailSite } from '#libs/mail';
 import type { CommandHandlers } from '../commands/command-handlers.js';
 import type { Clock } from '../shared/clock.js';
@@ -41,7 +41,7 @@ export function mailboxCommands(part: MailPart, clock: Clock) {
       const isRemoved = (): boolean =>
         part.configuration.plan !== null && !part.hasMailbox(siteId, address, generation);
       if (!(await until(() => Promise.resolve(isRemoved()), REMOVAL_SECONDS, clock)))
-        throw new DomainError('conflict', `The mailbox ${address} is still in use, so its messages were kept.`);
+        throw new OwnerConflict(`The mailbox ${address} is still in use, so its messages were kept.`);
       const site = requireSite(siteId);
       const home = mailboxHomeOf(site.directory, address, generation);
       const paths = generation === 1 ? FIRST_GENERATION.map((name) => `${home}/${name}`) : [home];

@@ -1,4 +1,4 @@
-import { DomainError } from '#libs/errors';
+import { OwnerConflict } from '#libs/errors';
 
 interface MailboxJob {
   readonly kind: 'import' | 'erase';
@@ -16,7 +16,7 @@ export class MailboxJobs {
       const address = job.addresses.find((one) => other.addresses.includes(one));
       if (address === undefined) continue;
       const cause = other.kind === 'import' ? 'Mail is still being copied into' : 'Mail is still being erased from';
-      throw new DomainError('conflict', `${cause} ${address}. Try again when that has ended.`);
+      throw new OwnerConflict(`${cause} ${address}. Try again when that has ended.`);
     }
     this.running.add(job);
     try {

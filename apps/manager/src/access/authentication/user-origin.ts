@@ -1,4 +1,4 @@
-import { DomainError } from '#libs/errors';
+import { OwnerConflict } from '#libs/errors';
 
 /**
  * Where a user is managed. Directorate stores the passwords of `own` users. The passwords of all other users are in the
@@ -19,7 +19,7 @@ export function assertManagedLocally(
   pointer: string,
 ): void {
   if (origin === 'own') return;
-  throw new DomainError('conflict', `The ${what} of ${name} is managed by ${SOURCE_NAMES[origin]}.`, {
+  throw new OwnerConflict(`The ${what} of ${name} is managed by ${SOURCE_NAMES[origin]}.`, {
     faults: [{ pointer, message: `is managed by ${SOURCE_NAMES[origin]}` }],
     hint: 'Change it there. In Directorate, an external user can only be disabled, given grants, or deleted.',
   });

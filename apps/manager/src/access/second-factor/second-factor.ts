@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { AuditService } from '../../records/audit/audit.service.js';
 import { Clock } from '../../platform/config/clock.js';
@@ -140,4 +140,4 @@ async function assertPassword(user: UserEntity, password: string): Promise<void>
 }
 
 const alreadyThere = (): DomainError =>
-  new DomainError('conflict', 'You already have a second factor.', { hint: 'Remove it first to enrol another app.' });
+  new OwnerConflict('You already have a second factor.', { hint: 'Remove it first to enrol another app.' });

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { isNetworkWithin } from '#libs/domain';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { newId } from '../../platform/common/new-id.js';
@@ -170,7 +170,7 @@ export class TokensService {
 
 async function assertBelowMaximum(tx: EntityManager, userId: string): Promise<void> {
   if ((await tx.countBy(ApiTokenEntity, { userId })) < TOKENS_MAX) return;
-  throw new DomainError('conflict', `You already have ${TOKENS_MAX} tokens, which is the limit.`, {
+  throw new OwnerConflict(`You already have ${TOKENS_MAX} tokens, which is the limit.`, {
     hint: 'Revoke tokens that have expired or that you no longer need.',
   });
 }

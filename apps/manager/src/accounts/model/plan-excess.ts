@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { type Account, type Plan, readAccountOfSite } from './account.js';
 import { readTotals } from './holdings.js';
 import { addTotals, COUNTED_KINDS, describeGrowthBeyond, NO_TOTALS, type Totals } from './totals.js';
@@ -19,7 +19,7 @@ export async function findPlanExcess(
 }
 
 export const refuseExcess = ({ name }: Account, sentences: readonly string[]): DomainError =>
-  new DomainError('conflict', `This does not fit into the account ${name}. ${sentences.join(' ')}`, {
+  new OwnerConflict(`This does not fit into the account ${name}. ${sentences.join(' ')}`, {
     hint: 'Remove something, lower a quota, or change to a larger plan. Deleted sites and removed databases count until they are purged.',
   });
 

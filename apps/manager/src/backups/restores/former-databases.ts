@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { type EntityManager, In } from 'typeorm';
 import { messagesVersionOf, RESTORE_STEPS_SINCE } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { type Claim, type DatabaseSpec, type DatabaseUserSpec, readClaims } from '../../databases/model/claims.js';
 import { DatabaseUsers } from '../../databases/objects/database-users.service.js';
 import { Databases } from '../../databases/objects/databases.service.js';
@@ -99,7 +99,7 @@ export class FormerDatabases {
       await this.databases.creation(actor, { site: former.siteId, name: former.name, spec }, TERMS).work(tx);
     }
     const claim = await findClaim(tx, former);
-    if (claim?.serviceId !== service) throw new DomainError('conflict', 'It is on another database service now.');
+    if (claim?.serviceId !== service) throw new OwnerConflict('It is on another database service now.');
     return claim;
   }
 

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { DomainError, type FieldFault } from '#libs/errors';
+import { type FieldFault, OwnerConflict } from '#libs/errors';
 import { fieldsOf, type Kind, kindOf, KINDS, type KindType, type ReferenceField, withArticle } from '#libs/kinds';
 import { namesIn } from '../../platform/common/names-in.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
@@ -69,7 +69,7 @@ export async function assertUnreferenced(
       );
       if (users.length === 0) continue;
       const noun = users.length === 1 ? other.noun : other.plural;
-      throw new DomainError('conflict', `The ${kind.noun} ${object.name} is used by the ${noun} ${namesIn(users)}.`, {
+      throw new OwnerConflict(`The ${kind.noun} ${object.name} is used by the ${noun} ${namesIn(users)}.`, {
         hint: `Change or delete the ${noun} first.`,
       });
     }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
@@ -39,7 +39,7 @@ export class DatabaseTransfers {
         const database = await this.databases.get(id, tx);
         const { name, siteId, spec } = database;
         if (!(await readClaims(tx, 'database', [siteId])).some(({ objectId }) => objectId === id))
-          throw new DomainError('conflict', `The data of the database ${name} was purged.`);
+          throw new OwnerConflict(`The data of the database ${name} was purged.`);
         const { writer, reason = '' } = services.get(spec.service) ?? {};
         if (!writer) throw new DomainError('node-unreachable', `No node serves the database ${name}. ${reason}`.trim());
         const { id: machineId, name: machineName } = writer.node;
@@ -100,5 +100,5 @@ export async function assertDatabaseIsIdle(
   );
   if (open.length === 0) return;
   const hint = 'Wait until that has finished.';
-  throw new DomainError('conflict', `The database ${name} is being dumped, imported or restored.`, { hint });
+  throw new OwnerConflict(`The database ${name} is being dumped, imported or restored.`, { hint });
 }

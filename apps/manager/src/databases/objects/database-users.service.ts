@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { PASSWORD_HASH } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { OwnerConflict } from '#libs/errors';
 import { hashDatabasePassword } from '#libs/pki';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import type { NewObject, ObjectPatch } from '../../changes/kinds/kind-bodies.js';
@@ -81,7 +81,7 @@ export class DatabaseUsers extends SiteObjects<DatabaseUser> {
     const others = (await readClaims(tx, 'database-user', [siteId])).filter((claim) => claim.name !== name);
     if (others.length >= NAMES_PER_SITE) {
       const message = `The site has already used ${NAMES_PER_SITE} names for database users, which is the limit.`;
-      throw new DomainError('conflict', message, { hint: 'Use one of its earlier names again.' });
+      throw new OwnerConflict(message, { hint: 'Use one of its earlier names again.' });
     }
     await claimName(tx, { id: newId(this.services.clock.now()), kind: 'database-user', name, siteId, serviceId: null });
     return spec;

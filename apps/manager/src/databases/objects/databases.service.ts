@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { ASK_PROVIDER, DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError, OwnerConflict } from '#libs/errors';
 import { kindOf } from '#libs/kinds';
 import { readAccountOfSite } from '../../accounts/model/account.js';
 import { mayDivideDisk } from '../../accounts/model/account-sites.js';
@@ -99,7 +99,7 @@ export class Databases extends SiteObjects<Database> {
     if (present !== null) return spec;
     if (claims.filter((claim) => claim.name !== name).length >= maxPerSite) {
       const message = `The site already has ${maxPerSite} databases, including removed ones, which is the limit.`;
-      throw new DomainError('conflict', message, { hint: 'Purge the data of removed databases.' });
+      throw new OwnerConflict(message, { hint: 'Purge the data of removed databases.' });
     }
     const quotaMegabytes = (await chooseQuotaInAccount(tx, database, written.quotaMegabytes)) ?? spec.quotaMegabytes;
     await claimName(tx, {

@@ -2,7 +2,7 @@ import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { ulid } from 'ulid';
 import { importUserOf } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import type { ChangeResult } from '../../changes/changes.service.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
@@ -58,7 +58,7 @@ export class SiteDumps {
       work: async (tx) => {
         await lockUntilCommit(tx, 'hosting');
         const site = await this.sites.get(siteId, tx);
-        if (site.state !== 'active') throw new DomainError('conflict', `The site ${site.name} is ${site.state}.`);
+        if (site.state !== 'active') throw new OwnerConflict(`The site ${site.name} is ${site.state}.`);
         if (login.user !== undefined) await assertIsWritingUser(tx, siteId, user);
         await assertSiteIsIdle(tx, site);
         await assertDatabaseIsIdle(tx, database);
@@ -111,7 +111,7 @@ async function planGuard(
 ): Promise<{ readonly id: string; readonly importUser: string; readonly node: ReportingNode }> {
   if (writer === undefined) throw new DomainError('node-unreachable', `No node serves the database ${name}.`);
   const claim = (await readClaims(tx, 'database', [siteId])).find(({ objectId }) => objectId === id);
-  if (claim === undefined) throw new DomainError('conflict', `The data of the database ${name} was purged.`);
+  if (claim === undefined) throw new OwnerConflict(`The data of the database ${name} was purged.`);
   // A node runs only a few commands at once, and must keep some capacity for its configuration.
   const open = await rowsOf(
     tx,

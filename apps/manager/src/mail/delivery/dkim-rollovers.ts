@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { DomainError } from '#libs/errors';
+import { OwnerConflict } from '#libs/errors';
 import { DKIM_SELECTOR, findUnpublishedKey } from '#libs/mail';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import { hideSecrets } from '../../changes/hide-secrets.js';
@@ -44,12 +44,12 @@ export class DkimRollovers {
         nextDkimKey: nextDkimKey ?? (await this.createNextKey()),
       });
     const next = seen?.nextDkimKey;
-    if (next === undefined) throw new DomainError('conflict', `No rollover of the DKIM key of ${domain} is under way.`);
+    if (next === undefined) throw new OwnerConflict(`No rollover of the DKIM key of ${domain} is under way.`);
     const fault = await findUnpublishedKey(await createPublicResolver(this.services.transactor.reader), domain, next);
-    if (fault !== null) throw new DomainError('conflict', `Receivers could not verify the new key. ${fault}`);
+    if (fault !== null) throw new OwnerConflict(`Receivers could not verify the new key. ${fault}`);
     return ({ nextDkimKey }) => {
       if (nextDkimKey?.publicKey === next.publicKey) return { dkimKey: next };
-      throw new DomainError('conflict', `The DKIM keys of ${domain} have just been changed. Try again.`);
+      throw new OwnerConflict(`The DKIM keys of ${domain} have just been changed. Try again.`);
     };
   }
 

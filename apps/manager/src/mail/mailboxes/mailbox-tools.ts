@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { type LoginBlocksAnswer, loginBlocksAnswer, mailboxUsageAnswer } from '#libs/contracts';
-import { DomainError, SERVER_UNAVAILABLE } from '#libs/errors';
+import { DomainError, OwnerConflict, SERVER_UNAVAILABLE } from '#libs/errors';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { recordMailboxErasure } from '../../databases/model/webmail-erasures.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
@@ -95,7 +95,7 @@ export class MailboxTools {
         await assertNoMailImport(tx, site);
         const present = (await readMailObjects(tx, 'mailbox', [siteId]))(siteId).find(({ name }) => name === address);
         if (present !== undefined && [undefined, generationOf(present)].includes(payload.generation))
-          throw new DomainError('conflict', `The mailbox ${address} still exists.`, {
+          throw new OwnerConflict(`The mailbox ${address} still exists.`, {
             hint: 'Remove it first, or name an earlier generation.',
           });
       },

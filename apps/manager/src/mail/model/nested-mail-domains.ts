@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { OwnerConflict } from '#libs/errors';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { isProvenRow } from '../../sites/model/proven-domains.js';
 
@@ -25,7 +25,7 @@ export async function assertNoNestedMailDomain(tx: EntityManager, added: readonl
     [added],
   );
   if (nested === undefined) return;
-  throw new DomainError('conflict', `The mail domain ${nested.name} would be below ${nested.parent} of another site.`, {
+  throw new OwnerConflict(`The mail domain ${nested.name} would be below ${nested.parent} of another site.`, {
     hint: 'Give both domains to one site, or delete the mail domain.',
   });
 }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { domainOf } from '#libs/mail';
 import { DOMAIN_MAX_LENGTH, DOMAIN_TOO_LONG } from '#libs/sites';
 import type { Change, ChangeTerms } from '../../changes/change.js';
@@ -120,7 +120,7 @@ export class MailDomains extends NamedByAddress<MailDomain> {
       throw invalidInput([{ pointer: '/name', message: `${domain} is not a domain of the site` }]);
     const foreign = related.find((one) => one.siteId !== siteId);
     if (foreign !== undefined)
-      throw new DomainError('conflict', `${domain} is below ${foreign.domain}, which belongs to another site.`);
+      throw new OwnerConflict(`${domain} is below ${foreign.domain}, which belongs to another site.`);
   }
 
   protected override async completeSpec(
@@ -143,7 +143,7 @@ export class MailDomains extends NamedByAddress<MailDomain> {
         (one) => domainOf(one.name) === name,
       );
       if (addresses.length > 0)
-        throw new DomainError('conflict', `The mail domain ${name} still has ${namesIn(addresses)}.`, {
+        throw new OwnerConflict(`The mail domain ${name} still has ${namesIn(addresses)}.`, {
           hint: 'Delete its mailboxes and forwarders first.',
         });
     }

@@ -1,10 +1,12 @@
 import { Controller, HttpCode, Post } from '@nestjs/common';
 import { ApiTags } from '@nestjs/swagger';
 import { mailTestAnswer } from '#libs/contracts';
+import { ASK_PROVIDER } from '#libs/errors';
 import { OwningSiteOfRequest } from '../../sites/objects/owning-site.js';
 import { findMailObstacle } from '../model/site-mail.js';
 import { SitesService } from '../../sites/core/sites.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
+import { wordFor } from '../../platform/actor/audience.js';
 import { CurrentActor, GrantedBy, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { IdParam } from '../../platform/http/bodies/id-param.js';
 import { Creates, Shows } from '../../platform/http/openapi.js';
@@ -12,6 +14,9 @@ import { MailTools } from '../service/mail-tools.js';
 import { MailConditions } from '../status/mail-conditions.js';
 import { MailDomains } from './mail-domains.service.js';
 import { MailTestView } from './mail-objects.dto.js';
+
+const DELIVERED = 'A test message from the site was signed and delivered.';
+const UNDELIVERED = `A test message from the site did not arrive with a signature. ${ASK_PROVIDER}`;
 
 @ApiTags('sites')
 @GrantedBy(OwningSiteOfRequest)
@@ -35,6 +40,8 @@ export class MailTestsController {
     const obstacle = findMailObstacle(domain, await this.sites.getUnarchived(siteId));
     if (obstacle !== null) return { isDelivered: false, reason: obstacle };
     const question = { type: 'mail.test', payload: { domain }, title: `Send a test message to ${domain}` } as const;
-    return mailTestAnswer.parse(await this.tools.ask(actor, await this.conditions.requireHolder(), question));
+    const answer = mailTestAnswer.parse(await this.tools.ask(actor, await this.conditions.requireHolder(), question));
+    // The node's reason can quote the output of its mail servers.
+    return { ...answer, reason: wordFor(answer.reason, answer.isDelivered ? DELIVERED : UNDELIVERED) };
   }
 }

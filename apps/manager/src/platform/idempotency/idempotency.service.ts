@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 import { createHash, randomUUID } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { actions, advise, DomainError } from '#libs/errors';
+import { actions, advise, DomainError, OwnerConflict } from '#libs/errors';
 import { type EntityManager, LessThan } from 'typeorm';
 import { canonicalJson } from '../common/canonical-json.js';
 import { Clock } from '../config/clock.js';
@@ -152,8 +152,7 @@ export class IdempotencyService extends BackgroundLoop {
  */
 function withoutAnswer(operationId: string | null): StoredAnswer {
   if (operationId === null) {
-    throw new DomainError(
-      'conflict',
+    throw new OwnerConflict(
       'This request was carried out, but its response was lost.',
       advise`${actions.reload()} to see the result.`,
     );

@@ -165,17 +165,21 @@ export function toOperationView(operation: Operation): OperationView {
   const { error } = operation;
   return {
     ...operation,
+    subject: isForOwner() && operation.subject?.type === 'node' ? null : operation.subject,
     result: isSecretResult(operation.result) ? null : operation.result,
-    steps: operation.steps.map(({ name, title, state, detail, isRoutine, startedAt, finishedAt }) => ({
+    // The names and titles of steps, and the lines of the log, name nodes and quote their errors.
+    steps: wordFor(operation.steps, []).map(({ name, title, state, detail, isRoutine, startedAt, finishedAt }) => ({
       name,
       title,
       state,
-      detail: wordFor(detail, null),
+      detail,
       ...(isRoutine === true && { isRoutine }),
       startedAt,
       finishedAt,
     })),
-    log: operation.log.map(({ at, line, isRoutine }) => ({ at, line, ...(isRoutine === true && { isRoutine }) })),
+    log: isForOwner()
+      ? operation.log.flatMap(({ at, note }) => (typeof note === 'string' ? { at, line: note } : []))
+      : operation.log.map(({ at, line, isRoutine }) => ({ at, line, ...(isRoutine === true && { isRoutine }) })),
     warning: wordWarning(operation.warning),
     error: error === null ? null : toFailureView(error),
   };

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { actions, advise, DomainError } from '#libs/errors';
+import { actions, advise, DomainError, OwnerConflict } from '#libs/errors';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { readOpenMoves } from '../../storage/model/site-move.repository.js';
 import { assertSitesAreRecovered } from '../../node-recovery/model/recovery.js';
@@ -36,7 +36,7 @@ export async function assertSiteIsIdle(
     });
   }
   if ((await openImports(tx)).some(({ site }) => site === name))
-    throw new DomainError('conflict', `An import, a restore or a dump of ${name} is running.`, {
+    throw new OwnerConflict(`An import, a restore or a dump of ${name} is running.`, {
       hint: 'Wait until that has finished.',
     });
 }
@@ -49,7 +49,7 @@ export async function assertNoMailImport(
   const sql = `SELECT FROM command WHERE type = 'mail.import-cpanel' AND payload->>'siteId' = $1
     AND state IN ('pending', 'sent')`;
   if ((await rowsOf(tx, sql, [id])).length === 0) return;
-  throw new DomainError('conflict', `The mail of ${name} is being imported.`, {
+  throw new OwnerConflict(`The mail of ${name} is being imported.`, {
     hint: 'Wait until that has finished.',
   });
 }

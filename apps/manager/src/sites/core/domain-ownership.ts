@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { readDomain, shownDomain } from '#libs/sites';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -37,7 +37,7 @@ export class DomainOwnership {
     const work: Change<AdvisedSite>['work'] = async (tx) => {
       const holder = { siteId, accountId: (await this.sites.get(siteId, tx)).accountId };
       if (!actor.scopes.has('sites:write') && !(await hasProof(new PublicRecords(), holder, domain)))
-        throw new DomainError('conflict', `Public DNS does not show that ${shownDomain(name)} is yours.`, {
+        throw new OwnerConflict(`Public DNS does not show that ${shownDomain(name)} is yours.`, {
           hint: `At the domain's DNS provider, ${describeProof(holder, name)}. An operator needs no record.`,
         });
       await lockUntilCommit(tx, 'hosting');

@@ -1,5 +1,5 @@
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { describeProof, proofOf, PublicRecords } from './public-records.js';
@@ -29,7 +29,7 @@ export async function assertDomainIsProven(
 
   const addProof = describeProof(holder, domain);
   const refuse = (reason: string, hint: string): DomainError =>
-    new DomainError('conflict', `${domain} cannot become a mail domain, because ${reason}.`, {
+    new OwnerConflict(`${domain} cannot become a mail domain, because ${reason}.`, {
       hint: `${hint} An operator can add the domain without a record.`,
     });
   if (await belongedToAnother(tx, domain, site.accountId))

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { ASK_PROVIDER, DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError, OwnerConflict } from '#libs/errors';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
@@ -19,15 +19,12 @@ export class SiteServers {
    * completes the sentence "No app server can".
    */
   async list(site: SiteEntity, task: string): Promise<Machine[]> {
-    if (site.state !== 'active') throw new DomainError('conflict', `The site ${site.name} is ${site.state}.`);
+    if (site.state !== 'active') throw new OwnerConflict(`The site ${site.name} is ${site.state}.`);
     const machines = await this.machines.list();
     const reporting = await this.reports.addSiteIds(this.reports.readFor(machines));
     const { nodes, reason } = new ServedSites(reporting).readCondition(site);
     if (nodes.some(({ state }) => state === 'paused'))
-      throw new DomainError(
-        'conflict',
-        `The site ${site.name} is paused while its files are moved, restored or recovered.`,
-      );
+      throw new OwnerConflict(`The site ${site.name} is paused while its files are moved, restored or recovered.`);
     const serving = reporting.filter(({ id }) => nodes.some((node) => node.nodeId === id && node.state === 'serving'));
     if (serving.length === 0)
       throw new DomainError('conflict', `No app server can ${task}. ${reason}`, {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { domainToASCII } from 'node:url';
 import { Injectable } from '@nestjs/common';
-import { actions, advise, DomainError } from '#libs/errors';
+import { actions, advise, DomainError, OwnerConflict } from '#libs/errors';
 import { kindOf, mergeSiteSettings, pickSiteSettings } from '#libs/kinds';
 import { readDomain, servedNames, shownDomain } from '#libs/sites';
 import type { EntityManager } from 'typeorm';
@@ -154,7 +154,7 @@ export class SitesService {
   async getUnarchived(id: string): Promise<SiteEntity> {
     const site = await this.get(id);
     if (site.state !== 'archived') return site;
-    throw new DomainError('conflict', `The site ${site.name} is archived.`, { hint: 'Restore it first.' });
+    throw new OwnerConflict(`The site ${site.name} is archived.`, { hint: 'Restore it first.' });
   }
 
   create(actor: Actor, input: CreateSite, terms: ChangeTerms): Promise<ChangeResult<AdvisedSite>> {
@@ -251,7 +251,7 @@ export class SitesService {
     const named = { action: 'site.restore', title: 'Restore an archived site' };
     return this.changes.apply(
       this.change(actor, id, { kind: 'any' }, terms, named, async (tx, site) => {
-        if (site.state !== 'archived') throw new DomainError('conflict', `The site ${site.name} is not archived.`);
+        if (site.state !== 'archived') throw new OwnerConflict(`The site ${site.name} is not archived.`);
         changeState(actor, site, 'active');
         site.archivedAt = null;
         await this.rows.assertFree(tx, site.domains, site.id, () => '', { hidesOwner: actor.role === 'customer' });
@@ -271,7 +271,7 @@ export class SitesService {
       work: async (tx) => {
         const site = await lock(tx, id, { kind: 'any' });
         if (site.state !== 'archived') {
-          throw new DomainError('conflict', `The site ${site.name} is not archived.`, { hint: 'Delete it first.' });
+          throw new OwnerConflict(`The site ${site.name} is not archived.`, { hint: 'Delete it first.' });
         }
         assertNotStoppedByOperator(actor, site, 'purge it');
         if (confirm !== site.name) {
@@ -430,7 +430,7 @@ const placeOf = ({ virtualIp, certificate, state, allowsShell }: SiteEntity): st
 
 const unknown = (id: string): DomainError => new DomainError('not-found', `There is no site ${id}.`);
 const archived = ({ name }: SiteEntity, hint: string): DomainError =>
-  new DomainError('conflict', `The site ${name} is archived.`, { hint });
+  new OwnerConflict(`The site ${name} is archived.`, { hint });
 
 async function lock(tx: EntityManager, id: string, precondition: Precondition): Promise<SiteEntity> {
   await lockUntilCommit(tx, 'hosting');

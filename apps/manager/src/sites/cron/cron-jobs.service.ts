@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { findNextRun } from '#libs/contracts';
-import { ASK_PROVIDER, DomainError } from '#libs/errors';
+import { ASK_PROVIDER, OwnerConflict } from '#libs/errors';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import { KindServices } from '../../changes/kinds/kind-services.js';
 import type { Actor } from '../../platform/actor/actor.js';
@@ -30,7 +30,7 @@ export class CronJobs extends SiteObjects<CronJob> {
       work: async (tx) => {
         const job = await this.lock(tx, actor, id, { kind: 'any' });
         const obstacle = findObstacle(await this.readSite(tx, job), await hasAppServer(tx));
-        if (obstacle !== null) throw new DomainError('conflict', `The cron job ${job.name} cannot run. ${obstacle}`);
+        if (obstacle !== null) throw new OwnerConflict(`The cron job ${job.name} cannot run. ${obstacle}`);
         const request = { runRequestedAt: this.services.clock.now().toISOString() };
         job.runtime = { ...job.runtime, ...request };
         await tx.query('UPDATE site_object SET runtime = $2 WHERE id = $1', [id, job.runtime]);

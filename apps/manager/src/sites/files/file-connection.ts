@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import { finished, Readable } from 'node:stream';
 import { FILE_LIMITS, type FileAnswer, fileAnswer, type FileRequest } from '#libs/contracts';
-import { DomainError, ENCODING_ADVICE, messageOf } from '#libs/errors';
+import { DomainError, ENCODING_ADVICE, messageOf, OwnerConflict } from '#libs/errors';
 import { readLine, relayBytes } from '#libs/pki';
 
 const PREPARE_MS = 20_000;
@@ -71,6 +71,8 @@ export class FileConnection {
       if (answer.refusal === undefined) return answer;
       const { code, message, needsEncoding } = answer.refusal;
       if (needsEncoding === true) throw new DomainError('encoding-required', message, ENCODING_ADVICE);
+      // Only the worker reports conflicts. It runs in the site's sandbox, and sees nothing but the site's files.
+      if (code === 'conflict') throw new OwnerConflict(message);
       throw new DomainError(code, message, code === 'too-many-requests' ? { retryAfterSeconds: 1 } : {});
     } catch (error) {
       this.close();

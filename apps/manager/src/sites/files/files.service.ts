@@ -11,7 +11,7 @@ import {
   messagesVersionOf,
   ZIP_ENCODINGS_SINCE,
 } from '#libs/contracts';
-import { DomainError, messageOf } from '#libs/errors';
+import { DomainError, messageOf, OwnerConflict } from '#libs/errors';
 import { NodeCalls } from '../../fleet/certificates/node-calls.js';
 import type { Machine } from '../../fleet/machines/machine.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
@@ -62,7 +62,7 @@ export class Files {
     const site = await this.sites.get(siteId);
     const machines = await this.servers.list(site, "open the site's files").catch((cause: unknown) => {
       const isAboutNodes = cause instanceof DomainError && site.state === 'active';
-      throw isAboutNodes && actor.role === 'customer' ? new DomainError('conflict', OUT_OF_REACH, { cause }) : cause;
+      throw isAboutNodes && actor.role === 'customer' ? new OwnerConflict(OUT_OF_REACH, { cause }) : cause;
     });
     return { actor, subject: { type: 'site', id: siteId, name: site.name }, siteId, machines };
   }
@@ -113,10 +113,7 @@ export class Files {
       .filter(({ report }) => messagesVersionOf(report?.agentVersion) >= ZIP_ENCODINGS_SINCE);
     const machines = access.machines.filter(({ id }) => able.some((node) => node.id === id));
     if (machines.length > 0) return this.change({ ...access, machines }, order);
-    throw new DomainError(
-      'conflict',
-      "The site's servers are too old to accept an encoding. Try again after their upgrade.",
-    );
+    throw new OwnerConflict("The site's servers are too old to accept an encoding. Try again after their upgrade.");
   }
 
   private async prepare({ actor, siteId, machines }: FileAccess, order: FileOrder): Promise<FileConnection> {

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import { htaccessAnswer } from '#libs/contracts';
-import { DomainError, messageOf, ownerMessageOf } from '#libs/errors';
+import { DomainError, messageOf, OwnerConflict, ownerMessageOf } from '#libs/errors';
 import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { Reports } from '../../fleet/node-reports/reports.js';
@@ -21,7 +21,7 @@ export class HtaccessChecks {
 
   async examine(actor: Actor, siteId: string): Promise<HtaccessView> {
     const { name, state, storeId } = await this.sites.get(siteId);
-    if (state !== 'active') throw new DomainError('conflict', `The site ${name} is ${state}.`);
+    if (state !== 'active') throw new OwnerConflict(`The site ${name} is ${state}.`);
     const servers = (await this.reports.readAll()).filter(({ roles }) => roles.includes('app-server'));
     const node = servers.find(({ report }) =>
       report?.mounts?.some((mount) => mount.id === storeId && mount.state === 'mounted'),

@@ -1,6 +1,6 @@
 import type { Type } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { DomainError } from '#libs/errors';
+import { DomainError, OwnerConflict } from '#libs/errors';
 import { assertOneMoreFits } from '../../accounts/model/plan-excess.js';
 import type { Change, ChangeTerms } from '../../changes/change.js';
 import { type KindApi, kindController } from '../../changes/kinds/kind-api.js';
@@ -107,13 +107,9 @@ export abstract class SiteObjects<Row extends SiteObjectEntity> extends KindObje
     const site = await requireSite(tx, input.site ?? '', '/site');
     this.assertChangeable(actor, site);
     if ((await tx.countBy(SiteObjectEntity, { kind: type, siteId: site.id })) >= maxPerSite) {
-      throw new DomainError(
-        'conflict',
-        `The site ${site.name} already has ${maxPerSite} ${plural}, which is the limit.`,
-        {
-          hint: `Delete ${plural} that the site no longer needs.`,
-        },
-      );
+      throw new OwnerConflict(`The site ${site.name} already has ${maxPerSite} ${plural}, which is the limit.`, {
+        hint: `Delete ${plural} that the site no longer needs.`,
+      });
     }
     return Object.assign(await super.newRow(tx, actor, input), { kind: type, siteId: site.id, runtime: {} });
   }
@@ -144,13 +140,9 @@ export abstract class SiteObjects<Row extends SiteObjectEntity> extends KindObje
     }
     if (state === 'suspended') assertNotStoppedByOperator(actor, site, `change its ${this.api.kind.plural}`);
     if (state !== 'archived') return;
-    throw new DomainError(
-      'conflict',
-      `The site ${name} is archived, so its ${this.api.kind.plural} cannot be changed.`,
-      {
-        hint: 'Restore the site first.',
-      },
-    );
+    throw new OwnerConflict(`The site ${name} is archived, so its ${this.api.kind.plural} cannot be changed.`, {
+      hint: 'Restore the site first.',
+    });
   }
 }
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { DomainError, SERVER_UNAVAILABLE } from '#libs/errors';
+import { DomainError, OwnerConflict, SERVER_UNAVAILABLE } from '#libs/errors';
 import { visit, type Visit } from '#libs/sites';
 import { MachineDirectory } from '../../fleet/machines/machine-directory.js';
 import { CheckTrials } from '../../load-balancing/services/trials/check-trials.service.js';
@@ -41,7 +41,7 @@ export class SiteProofs {
     const site = await this.sites.get(id);
     if (site.state !== 'active') {
       const hint = site.state === 'archived' ? 'Restore it first.' : 'Resume it first.';
-      throw new DomainError('conflict', `The site ${site.name} is ${site.state}, so its pages are not served.`, {
+      throw new OwnerConflict(`The site ${site.name} is ${site.state}, so its pages are not served.`, {
         hint,
       });
     }

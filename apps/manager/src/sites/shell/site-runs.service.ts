@@ -8,7 +8,7 @@ import {
   type SiteRunProgress,
   type SiteRunRequest,
 } from '#libs/contracts';
-import { DomainError, messageOf, SERVER_UNAVAILABLE } from '#libs/errors';
+import { DomainError, messageOf, OwnerConflict, SERVER_UNAVAILABLE } from '#libs/errors';
 import { AccessWatch } from '../../access/authentication/access-watch.js';
 import { NodeCalls } from '../../fleet/certificates/node-calls.js';
 import type { Machine } from '../../fleet/machines/machine.js';
@@ -123,8 +123,7 @@ export class SiteRuns implements OnApplicationBootstrap {
   async read(actor: Actor, siteId: string, runId: string, after: number): Promise<SiteRunProgress> {
     const run = this.getOwn(actor, siteId, runId);
     // Each request holds one of the few connections that an agent accepts.
-    if (run.isBeingRead)
-      throw new DomainError('conflict', 'Another request is waiting for the output of this command.');
+    if (run.isBeingRead) throw new OwnerConflict('Another request is waiting for the output of this command.');
     run.isBeingRead = true;
     try {
       const { progress } = accept(await this.call(run.machine, { action: 'read', runId, after }));

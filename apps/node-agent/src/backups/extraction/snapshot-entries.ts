@@ -1,6 +1,6 @@
 import { dirname } from 'node:path';
 import { z } from 'zod';
-import { DomainError } from '#libs/errors';
+import { DomainError, type DomainErrorOptions, type ErrorCode } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
 
 export interface ReadOptions {
@@ -24,7 +24,11 @@ export interface SnapshotSource {
 }
 
 /** A refusal that says nothing about the backup destination, so that the site's owner may read it. */
-export class RestoreRefused extends DomainError {}
+export class RestoreRefused extends DomainError {
+  constructor(code: ErrorCode, message: string, options: DomainErrorOptions = {}) {
+    super(code, message, { forOwner: message, ...options });
+  }
+}
 
 const snapshotEntry = z.object({
   path: z.string(),

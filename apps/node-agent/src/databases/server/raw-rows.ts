@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { Connection } from 'mysql2';
-import { DomainError } from '#libs/errors';
+import { OwnerConflict } from '#libs/errors';
 
 /** The values of a row, as the server has sent them. */
 export type RawRow = readonly (Buffer | null)[];
@@ -25,7 +25,7 @@ export async function* readRawRows(connection: Connection, query: string): Async
     state.batchBytes += length;
     state.rowBytes += length;
     if (state.rowBytes > ROW_MAX_MEGABYTES * 2 ** 20)
-      end(new DomainError('conflict', `A row has more than ${ROW_MAX_MEGABYTES} MiB.`));
+      end(new OwnerConflict(`A row has more than ${ROW_MAX_MEGABYTES} MiB.`));
     if (state.rows.length === 0) return;
     if (state.batchBytes >= BATCH_BYTES) stream.pause();
     wake();

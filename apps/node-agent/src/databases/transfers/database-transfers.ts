@@ -166,7 +166,8 @@ export class DatabaseTransfers {
       const saving = isSaved ? Promise.resolve(null) : this.saveContents(service.access(), database, isByOwner);
       const previous = await saving.catch((error: unknown) => {
         if (!terms.discardsDamaged || error instanceof TableLockedError) explainUnsaved(error);
-        notes.unshift(`Its previous contents could not be dumped, and were discarded: ${messageOf(error)}`);
+        const cause = isByOwner ? '.' : `: ${messageOf(error)}`;
+        notes.unshift(`Its previous contents could not be dumped, and were discarded${cause}`);
         return null;
       });
       notes.push(...(previous?.notes ?? []).filter((note) => !notes.includes(note)).map(markAsPrevious));
@@ -201,8 +202,10 @@ export class DatabaseTransfers {
     if (await isDatabaseEmpty(access, database.name)) return null;
     const fileName = nameDump(database.name, this.clock.now());
     const dump = await this.writeDump(access, database, isByOwner ? markAsOwners(fileName) : fileName);
-    if (isByOwner) await removeOldOwnerDumps(this.files.path, database.name, basename(dump.file));
-    return dump;
+    if (!isByOwner) return dump;
+    await removeOldOwnerDumps(this.files.path, database.name, basename(dump.file));
+    // The owner cannot reach the directory, and an operator imports the dump by its name.
+    return { ...dump, file: basename(dump.file) };
   }
 
   private async writeDump(access: SqlAccess, { name }: HostedDatabase, fileName: string): Promise<DumpResult> {

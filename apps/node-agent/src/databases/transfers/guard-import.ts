@@ -1,5 +1,5 @@
 import type { CommandPayload, HostedDatabase } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { OwnerConflict } from '#libs/errors';
 import { hashDatabasePassword } from '#libs/pki';
 import type { Clock } from '../../shared/clock.js';
 import { HOUR_MS } from '../../shared/time-limit.js';
@@ -26,7 +26,7 @@ export async function guardImport(
   const login = service.wanted?.users.find(({ name, siteId }) => name === user && siteId === database.siteId);
   // The app server fails to log in, and reports that.
   if (login?.passwordHash !== passwordHash || login.isLocked || !login.databases.includes(database.name)) return;
-  if (login.isReadOnly) throw new DomainError('conflict', `Nothing was imported, because ${user} may only read.`);
+  if (login.isReadOnly) throw new OwnerConflict(`Nothing was imported, because ${user} may only read.`);
 
   await GuardSignals.open(service.access(), guardId, clock, async (signals) => {
     if (!(await signals.waitFor('present'))) return;

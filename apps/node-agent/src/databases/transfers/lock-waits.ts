@@ -1,5 +1,5 @@
 import { setTimeout } from 'node:timers/promises';
-import { DomainError } from '#libs/errors';
+import { OwnerConflict } from '#libs/errors';
 import { type SqlAccess, withSql } from '../server/sql.js';
 
 const POLL_MS = 1000;
@@ -7,9 +7,9 @@ const WAITING = `SELECT left(info, 200) AS statement FROM information_schema.pro
   WHERE user = ? AND state LIKE 'Waiting for%' AND time >= ?`;
 
 /** Thrown if a dump has waited too long for a lock. A later attempt can succeed. */
-export class TableLockedError extends DomainError {
+export class TableLockedError extends OwnerConflict {
   constructor(seconds: number, statement: string) {
-    super('conflict', `A table was locked for more than ${seconds} seconds. The dump was waiting at: ${statement}`);
+    super(`A table was locked for more than ${seconds} seconds. The dump was waiting at: ${statement}`);
   }
 }
 

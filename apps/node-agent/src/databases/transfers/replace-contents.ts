@@ -39,11 +39,15 @@ export async function replaceContents(replacement: ContentsReplacement): Promise
     .map((database) => ({ database, maxBytes: Math.max(database.quotaBytes, sizeOf(service, database)) }));
   const assertWithinLimits = async (neededBytes = 0): Promise<void> => {
     const { database } = limits.find((limit) => sizeOf(service, limit.database) > limit.maxBytes) ?? {};
-    if (database !== undefined)
-      throw new DomainError('capacity', `The database ${database.name} would exceed its quota`);
+    if (database !== undefined) {
+      const message = `The database ${database.name} would exceed its quota`;
+      throw new DomainError('capacity', message, { forOwner: message });
+    }
     const freeBytes = service.wanted?.external ? null : await service.server.directory.readFreeBytes();
     if (freeBytes !== null && freeBytes < RESERVE_BYTES + neededBytes)
-      throw new DomainError('capacity', 'The disk of the database service has too little free space');
+      throw new DomainError('capacity', 'The disk of the database service has too little free space', {
+        forOwner: 'The database server has too little free space',
+      });
   };
   const formerBytes = databases.reduce((sum, database) => sum + sizeOf(service, database), 0);
   await assertWithinLimits(terms.startsWithCopy ? COPY_FACTOR * formerBytes : 0);

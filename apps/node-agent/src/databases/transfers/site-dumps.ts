@@ -2,7 +2,7 @@ import { pipeline, type Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { createGzip } from 'node:zlib';
 import { type CommandPayload, databaseSocketPath, NO_MAIL_GROUP, type ServedSite } from '#libs/contracts';
-import { DomainError, messageOf, SERVER_UNAVAILABLE } from '#libs/errors';
+import { DomainError, messageOf, OwnerConflict, SERVER_UNAVAILABLE } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
 import { asSiteUser, type RunAsSite } from '../../shared/site-user.js';
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
@@ -161,16 +161,14 @@ async function hasPrivilege({ access, name }: Pick<Transfer, 'access' | 'name'>,
 async function assertMayCreate({ access, name }: Transfer): Promise<void> {
   if (await hasPrivilege({ access, name }, 'CREATE')) return;
   const remedy = 'If the database is over its quota, make it smaller or have the quota raised first.';
-  throw new DomainError(
-    'conflict',
-    `Nothing was imported, because this user may not create tables in ${name}. ${remedy}`,
-  );
+  throw new OwnerConflict(`Nothing was imported, because this user may not create tables in ${name}. ${remedy}`);
 }
 
 async function readHead({ uid, directory, signal }: Transfer, file: string): Promise<string> {
   const [run, path] = [asDumpReader(uid), `${directory}/${file}`];
   await run('/usr/bin/test', ['-f', path, '-a', '-r', path], { signal }).catch((cause: unknown) => {
-    throw new DomainError('not-found', `The site has no readable file dumps/${file}. Upload it there.`, { cause });
+    const message = `The site has no readable file dumps/${file}. Upload it there.`;
+    throw new DomainError('not-found', message, { cause, forOwner: message });
   });
   let head = '';
   const output = async (bytes: Readable): Promise<void> => void (head = (await buffer(bytes)).toString('hex'));

@@ -1,21 +1,18 @@
-import { actions, advise, DomainError } from '#libs/errors';
+import { actions, advise, DomainError, OwnerConflict } from '#libs/errors';
 import { isWriteRefusal, sqlStateOf } from '../../database/sql-state.js';
 
 /** The SQLSTATE codes that indicate bad input, a conflict or an outage rather than a bug. */
 const REFUSALS: Record<string, () => DomainError> = {
   '23505': () =>
-    new DomainError('conflict', 'An object with the same unique value already exists.', {
+    new OwnerConflict('An object with the same unique value already exists.', {
       hint: 'List the existing objects and choose another value.',
     }),
-  '23503': () =>
-    new DomainError('conflict', 'The object is still in use, or it refers to an object that no longer exists.'),
+  '23503': () => new OwnerConflict('The object is still in use, or it refers to an object that no longer exists.'),
   '22021': () => new DomainError('invalid-input', 'A text contains a character that cannot be stored.'),
   '22P05': () => new DomainError('invalid-input', 'A text contains a character that cannot be stored.'),
   '22003': () => new DomainError('invalid-input', 'A number is out of range.'),
-  '40001': () =>
-    new DomainError('conflict', 'The change collided with a concurrent change.', advise`${actions.repeat()}.`),
-  '40P01': () =>
-    new DomainError('conflict', 'The change collided with a concurrent change.', advise`${actions.repeat()}.`),
+  '40001': () => new OwnerConflict('The change collided with a concurrent change.', advise`${actions.repeat()}.`),
+  '40P01': () => new OwnerConflict('The change collided with a concurrent change.', advise`${actions.repeat()}.`),
   '57014': () => new DomainError('unavailable', 'The database took too long.', { hint: 'Try again.' }),
 };
 /**
