@@ -150,7 +150,7 @@ describe('a redundancy group', () => {
     expect(problemOf(await admin.post('/addresses', { spec: { address: '10.77.0.50' } })).code).toBe('address-in-use');
   });
 
-  it('has health checks, whose secrets stay hidden ', async () => {
+  it('has health checks, whose secrets stay hidden', async () => {
     const healthIn = async (number: number): Promise<unknown> => {
       const documents = await manager.app.get(MachineStateRepository, { strict: false }).newest();
       return documents.get(node(number))?.sections?.writerRoles?.roles[0]?.health;

@@ -243,7 +243,7 @@ describe(buildMachineState.name, () => {
     expect(modesOf(sites, drained)).toEqual(['graceful', 'graceful']);
   });
 
-  it('lists the messages that the manager reads ', () => {
+  it('lists the messages that the manager reads', () => {
     expect(buildMachineState(nodeA, view(), 1).messages).toBe(MESSAGES_VERSION);
   });
 

@@ -40,7 +40,7 @@ const withMail = (settings: Partial<AlarmWays['mail']>, snmp: AlarmWays['snmp'])
   );
 };
 
-it('gives a mail password only to trusted nodes ', () => {
+it('gives a mail password only to trusted nodes', () => {
   const login = { userName: 'alarms', password: 'secret' };
   expect(withMail({ login }, WAYS.snmp)).toEqual(['front mail', 'second mail']);
   expect(withMail({ login }, null)).toEqual(['front mail', 'second mail']);
