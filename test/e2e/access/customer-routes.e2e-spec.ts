@@ -180,10 +180,10 @@ async function findLeaks(name: string, chosen: readonly ApiRoute[], prefer?: str
   const leaks: string[] = [];
   for (const route of chosen) {
     const query = OWNED.includes(tailOf(route).slice(1)) && route.method === 'GET' ? `?site=${name}` : '';
-    const { body, text }: { body: unknown; text: string } = await send(client, route, name, query, prefer);
+    const answer = await send(client, route, name, query, prefer);
     const found = [
-      ...listMessages(body).filter((one) => OF_THE_CLUSTER.test(one)),
-      ...(text.includes(NODE_TEXT) ? [text] : []),
+      ...listMessages(answer.body).filter((one) => OF_THE_CLUSTER.test(one)),
+      ...(answer.text.includes(NODE_TEXT) ? [answer.text] : []),
     ];
     leaks.push(...found.map((one) => `${route.path}: ${one}`));
   }

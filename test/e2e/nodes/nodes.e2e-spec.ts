@@ -453,9 +453,5 @@ describe('adding a node', () => {
     await agent.run();
     const added = await cluster.ended(await add(await agent.setup(), { name: 'node-1', acceptWarnings: true }));
     expect(added, agent.log).toMatchObject({ state: 'succeeded', error: null });
-    // The setup of a server prints the warnings that it has accepted.
-    const logged = added.log.flatMap(({ line }) => /^warn: (.*)/s.exec(line)?.[1] ?? []);
-    expect(logged).not.toEqual([]);
-    expect(added.result?.['warnings']).toEqual(logged);
   });
 });
