@@ -25,7 +25,7 @@ describe(readDocuments.name, () => {
   it('refuses damaged characters in values, but not in comments', () => {
     const faultsOf = (text: string): readonly string[] => {
       try {
-        readDocuments([{ name: 'a.yaml', text, isDamaged: true }]);
+        readDocuments([{ name: 'a.yaml', text }]);
       } catch (error) {
         if (error instanceof DocumentsRefused) return error.lines;
         throw error;
@@ -33,7 +33,7 @@ describe(readDocuments.name, () => {
       return [];
     };
     expect(faultsOf('kind: policy\nname: K\uFFFDln\n')).toEqual([
-      'a.yaml:2: "K\uFFFDln" has bytes that are not valid UTF-8 (Save the file as UTF-8.)',
+      'a.yaml:2: "K\uFFFDln" has a character that was read in the wrong encoding (Save the file as UTF-8, or name its encoding with --encoding.)',
     ]);
     expect(faultsOf('# K\uFFFDln\nkind: policy\nname: west\n')).toEqual([]);
   });

@@ -20,8 +20,6 @@ import { type SourceDocument, titleOf } from './source-document.js';
 export interface SourceText {
   readonly name: string;
   readonly text: string;
-  /** True if the file had invalid UTF-8 bytes, which were replaced with U+FFFD. */
-  readonly isDamaged?: boolean;
 }
 
 const NO_BREAK_SPACE = 'The line has a no-break space, as in text from a web page. Replace it with a space.';
@@ -47,7 +45,7 @@ export function readDocuments(sources: readonly SourceText[]): SourceDocument[] 
   return documents.sort((one, other) => order(one) - order(other) || Number(isPaired(one)) - Number(isPaired(other)));
 }
 
-function documentsOf({ name, text, isDamaged = false }: SourceText, faults: DocumentFault[]): SourceDocument[] {
+function documentsOf({ name, text }: SourceText, faults: DocumentFault[]): SourceDocument[] {
   const lines = new LineCounter();
   const placeOf = (offset: number): string => `${name}:${lines.linePos(offset).line}`;
   const attempt = <T>(work: () => T): T | null => {
@@ -59,6 +57,7 @@ function documentsOf({ name, text, isDamaged = false }: SourceText, faults: Docu
       return null;
     }
   };
+  const isDamaged = text.includes('\uFFFD');
   const found: SourceDocument[] = [];
   for (const document of attempt(() => parseYaml(text, lines)) ?? []) {
     for (const error of document.errors) {
@@ -111,14 +110,19 @@ function expand(document: Document.Parsed, contents: ParsedNode): unknown {
   }
 }
 
-/** Reports values that contained invalid UTF-8. Invalid bytes in comments are harmless. */
+/** Reports values with U+FFFD, which stands for bytes that could not be decoded. Invalid bytes in comments are harmless. */
 function damageIn(document: Document.Parsed, placeOf: (offset: number) => string): DocumentFault[] {
   const faults: DocumentFault[] = [];
   visit(document, {
     Scalar: (_, { value, range }) => {
       if (typeof value !== 'string' || !value.includes('\uFFFD')) return;
-      const message = `${JSON.stringify(value.slice(0, 40))} has bytes that are not valid UTF-8`;
-      faults.push({ place: placeOf(range?.[0] ?? 0), pointer: '', message, hint: 'Save the file as UTF-8.' });
+      const message = `${JSON.stringify(value.slice(0, 40))} has a character that was read in the wrong encoding`;
+      faults.push({
+        place: placeOf(range?.[0] ?? 0),
+        pointer: '',
+        message,
+        hint: 'Save the file as UTF-8, or name its encoding with --encoding.',
+      });
     },
   });
   return faults;

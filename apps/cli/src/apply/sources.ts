@@ -11,10 +11,7 @@ const DOCUMENT = /\.(ya?ml|json)$/;
 export function readSources(paths: readonly string[], read: (path: string) => string): SourceText[] {
   const found = paths.flatMap((path) => filesOf(path));
   if (found.length === 0) throw new UsageError(`No .yaml, .yml or .json files found in ${paths.join(', ')}.`);
-  return found.map((path) => {
-    const text = read(path);
-    return { name: titleOfFile(path), text, isDamaged: text.includes('\uFFFD') };
-  });
+  return found.map((path) => ({ name: titleOfFile(path), text: read(path) }));
 }
 
 function filesOf(path: string): string[] {
