@@ -138,9 +138,9 @@ describe('mail in the panel', () => {
     await dialog().getByLabel('IMAP server').fill('imap.provider.example');
     await dialog().getByLabel('Logins').fill('ada@shop.example');
     await button('Fetch').click();
-    await dialog().getByText('line 1 has no valid password').first().waitFor();
+    await dialog().getByText('line 1 has no password').first().waitFor();
     await dialog().getByLabel('Logins').fill('ada@shop.example,secret\nnew@shop.example,a longer secret');
-    await dialog().getByText('line 1 has no valid password').first().waitFor({ state: 'detached' });
+    await dialog().getByText('line 1 has no password').first().waitFor({ state: 'detached' });
     await dialog().getByLabel('Add the mailboxes that do not exist').check();
     await dialog().getByLabel('Layout of the new mailboxes').selectOption('slashes');
     await button('More settings').click();

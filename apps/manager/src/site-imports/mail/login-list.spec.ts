@@ -13,6 +13,7 @@ describe(readLoginList.name, () => {
     ['Name,User name,E-mail,Password\nAda,ada,ada@shop.example,"a,""b"', { ...ADA, user: 'ada', password: 'a,"b' }],
     ['ada@shop.example, secret', ADA],
     ['address; password; user\nada@shop.example; " a; b"; ada', { ...ADA, password: ' a; b', user: 'ada' }],
+    ['address, password, user\nada@shop.example,"a, b", ada', { ...ADA, password: 'a, b', user: 'ada' }],
     ['ada@shop.example,email', { ...ADA, password: 'email' }],
     ['# moved, today\npassword,address\n# the office\n#Secret1,ada@shop.example', { ...ADA, password: '#Secret1' }],
     ['address,password\n#bob@shop.example,later\nada@shop.example,secret', ADA],
@@ -22,6 +23,14 @@ describe(readLoginList.name, () => {
 
   it('refuses a password that was read in the wrong encoding', () => {
     expect(() => readLoginList('# B\uFFFDro\nada@shop.example,gr\uFFFDn')).toThrow(/line 2 .*wrong encoding/);
+  });
+
+  it.each([
+    ['address,user\nada@shop.example,ada\nbob@shop.example,bob', 'has no column with the heading "password"'],
+    ['ada@shop.example,', 'line 1 has no password'],
+    ['ada@shop.example,a\tb', 'line 1 has a control character'],
+  ])('names the cause for %j', (text, cause) => {
+    expect(() => readLoginList(text)).toThrow(cause);
   });
 
   it('names all faulty lines, and quotes none', () => {

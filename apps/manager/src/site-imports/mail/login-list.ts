@@ -26,17 +26,24 @@ export function readLoginList(file: string): ImapLogin[] {
   const firstIndex = filled.find(([, text]) => !text.startsWith('#'))?.[0] ?? lines.length;
   const numbered = filled.filter(([index]) => index >= firstIndex);
   // Passwords can have any of these characters, but the first cell has none. People type a space after a comma.
-  const [delimiter = ','] = /[,;] ?|\t/.exec(numbered[0]?.[1] ?? '') ?? [];
-  const rows = numbered.map(([index, text]) => ({ index, text, ...papaparse.parse<string[]>(text, { delimiter }) }));
+  const [usual = ','] = /[,;] ?|\t/.exec(numbered[0]?.[1] ?? '') ?? [];
+  const separator = usual.charAt(0);
+  const rows = numbered.map(([index, text]) => {
+    // They do not type that space in every line.
+    const delimiter = text.startsWith(usual, text.indexOf(separator)) ? usual : separator;
+    return { index, text, ...papaparse.parse<string[]>(text, { delimiter }) };
+  });
   const findColumn = (heading: RegExp): number =>
     rows[0]?.data[0]?.findIndex((cell) => heading.test(cell.trim())) ?? -1;
   const hasHeadings = findColumn(HEADINGS.address) >= 0 && !numbered[0]?.[1].includes('@');
   const columns = hasHeadings ? Object.values(HEADINGS).map(findColumn) : [0, 1, 2];
+  if (columns[1] === -1)
+    throw invalidInput([{ pointer: '/list', message: 'has no column with the heading "password"' }]);
   const width = hasHeadings ? (rows[0]?.data[0]?.length ?? 0) : columns.length;
   const [logins, faults] = [[] as ImapLogin[], [] as string[]];
   for (const { index, text, data, errors } of rows.slice(hasHeadings ? 1 : 0)) {
     // Unlike an address, a password or another cell can begin with the sign of a comment.
-    if (text.startsWith('#') && (columns[0] === 0 || !text.includes(delimiter))) continue;
+    if (text.startsWith('#') && (columns[0] === 0 || !text.includes(usual))) continue;
     const [cells = []] = data;
     const [written = '', password = '', user = ''] = columns.map((column) => cells[column]);
     const address = toAsciiAddress(written);
@@ -58,6 +65,8 @@ export function readLoginList(file: string): ImapLogin[] {
 function findFault({ address, user, password }: ImapLogin): string | null {
   if ((address + user + password).includes('\uFFFD')) return 'has a character that was read in the wrong encoding';
   if (!mailboxAddress.safeParse(address).success) return 'has no valid address';
-  if (!/^\P{Cc}{1,1000}$/u.test(password)) return 'has no valid password';
+  if (password === '') return 'has no password';
+  if (/\p{Cc}/u.test(password)) return 'has a control character, such as a tab, in its password';
+  if (!/^.{1,1000}$/su.test(password)) return 'has a password of more than 1,000 characters';
   return line(254).safeParse(user).success ? null : 'has no valid user name';
 }
