@@ -45,8 +45,9 @@ const USAGE = `directorate-agent ${VERSION}: the node agent of a Directorate clu
                                         disk or destination; --resume: also back up a store that was recreated
   directorate-agent restore SITE|--all [--day 2026-12-20|--backup NAME] [--replace]
                                         restore a site's files from a backup; --replace: replace its current pages
-  directorate-agent import SITE SOURCE [--from DIRECTORY]
-                                        import a site's files from another hosting panel (directory or tar archive)
+  directorate-agent import SITE SOURCE [--from DIRECTORY] [--encoding NAME]
+                                        import a site's files from another hosting panel (directory or archive);
+                                        --encoding: of the names in a ZIP archive, such as cp850
   directorate-agent leave [--now]       leave the cluster: the manager removes this server from its services, then the
                                         agent undoes the cluster's changes here; --now: without asking the manager
   directorate-agent prepare-shutdown    drain this server and hand its work over; systemd runs this at shutdown
@@ -72,6 +73,7 @@ async function main(args: readonly string[]): Promise<number> {
       token: { type: 'string' },
       now: { type: 'boolean' },
       from: { type: 'string' },
+      encoding: { type: 'string' },
       day: { type: 'string' },
       backup: { type: 'string' },
       replace: { type: 'boolean' },
@@ -135,7 +137,9 @@ async function main(args: readonly string[]): Promise<number> {
     return print(await restoreFiles({ config, clock: systemClock, log, rootOf: keptAt }, asked));
   }
   if (command === 'import')
-    return print(await importPages(config, systemClock, log, { words: rest, from: values.from }));
+    return print(
+      await importPages(config, systemClock, log, { words: rest, from: values.from, encoding: values.encoding }),
+    );
   const host = createLinuxHost(config.ipvsDriver);
   if (command === 'doctor') {
     const findings =

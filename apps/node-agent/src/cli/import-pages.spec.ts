@@ -29,3 +29,10 @@ it.each([
   const log = new Log('error', () => undefined, () => new Date()); // prettier-ignore
   await expect(importPages(config, systemClock, log, { words, from: undefined })).rejects.toThrow(said);
 });
+
+it('lists the encodings that it knows', async () => {
+  const config = readAgentConfig({ DIRECTORATE_AGENT_DIR: folder });
+  const log = new Log('error', () => undefined, () => new Date()); // prettier-ignore
+  const asked = { words: ['shop', '/tmp'], from: undefined, encoding: 'latin' };
+  await expect(importPages(config, systemClock, log, asked)).rejects.toThrow('--encoding must be one of cp437, cp850');
+});

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import type { AgentConfig } from '#libs/config';
-import type { ServedSite } from '#libs/contracts';
+import { type ServedSite, ZIP_ENCODINGS, type ZipEncoding, zipEncoding } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { SITES_FOLDER } from '#libs/sites';
 import { DocumentStore } from '../machine-state/document.store.js';
@@ -14,6 +14,7 @@ interface Asked {
   /** The positional arguments: the name of the site and the path of the source. */
   readonly words: readonly string[];
   readonly from: string | undefined;
+  readonly encoding?: string | undefined;
 }
 
 /**
@@ -23,7 +24,7 @@ export async function importPages(
   config: AgentConfig,
   clock: Clock,
   log: Log,
-  { words, from }: Asked,
+  { words, from, encoding: encodingName }: Asked,
 ): Promise<string> {
   const [name, source] = words;
   if (name === undefined || source === undefined) {
@@ -31,6 +32,7 @@ export async function importPages(
       hint: 'For example: directorate-agent import shop.example /root/backup.tar.gz',
     });
   }
+  const encoding = parseEncoding(encodingName);
   const documents = new DocumentStore(new StateDirectory(config.stateDir), log);
   await documents.load();
   const served = documents.current()?.sections?.sites?.served ?? [];
@@ -42,8 +44,8 @@ export async function importPages(
     leftOut,
     warnings,
   } = await withTrustedSource(resolve(source), new Set(served.map(({ uid }) => uid)), (trusted) =>
-    importSite({ site, source: trusted, from, www: SITES_FOLDER, now: clock.now() }),
-  );
+    importSite({ site, source: trusted, from, encoding, www: SITES_FOLDER, now: clock.now() }),
+  ).catch(adviseEncoding);
   const files = `${entries} ${entries === 1 ? 'file' : 'files'}`;
   const besides =
     leftOut.length === 0
@@ -53,6 +55,19 @@ export async function importPages(
           .slice(0, 20)
           .join(', ')}.\n`;
   return `Imported ${files} from ${found === '' ? source : found} into ${name}, on every node.\n${besides}${warnings.map((line) => `${line}\n`).join('')}The previous files are in ${former}. Remove them once you have checked the site.\n`;
+}
+
+function parseEncoding(name: string | undefined): ZipEncoding | undefined {
+  const parsed = zipEncoding.optional().safeParse(name);
+  if (parsed.success) return parsed.data;
+  throw new DomainError('invalid-input', `--encoding must be one of ${ZIP_ENCODINGS.join(', ')}.`);
+}
+
+function adviseEncoding(error: unknown): never {
+  if (!(error instanceof DomainError) || error.code !== 'encoding-required') throw error;
+  throw new DomainError(error.code, error.message, {
+    hint: 'Name the encoding of the computer that made the archive, such as --encoding cp850 for Windows in Western Europe.',
+  });
 }
 
 function siteOf(name: string, served: readonly ServedSite[]): ServedSite {
