@@ -10106,6 +10106,12 @@ export interface components {
              * @example backup-shop.tar.gz
              */
             source?: string;
+            /**
+             * @description If true, the request fails if an import of the source would be refused now, for example for lack of space. If the
+             *     source is too large to check in time, it fails with `command-timeout`.
+             * @default false
+             */
+            isStrict?: boolean;
         };
         ImportSite: {
             /**
@@ -10424,6 +10430,10 @@ export interface components {
              * @example pages.zip
              */
             to: string;
+        };
+        UnpackWarningsView: {
+            /** @description For example, that some names are not UTF-8. */
+            warnings: string[];
         };
         UnpackArchive: {
             /**
@@ -28038,13 +28048,14 @@ export interface operations {
             403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
             404: components["responses"]["NotFound"];
             406: components["responses"]["NotAcceptable"];
-            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            409: components["responses"]["ConflictOrIdempotencyInProgressOrNodeBusy"];
             413: components["responses"]["PayloadTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["IdempotencyMismatchOrNodeUnreachableOrEncodingRequired"];
             429: components["responses"]["TooManyRequests"];
             500: components["responses"]["Internal"];
             503: components["responses"]["Unavailable"];
+            504: components["responses"]["CommandTimeout"];
         };
     };
     "siteImports.begin": {
@@ -29202,6 +29213,20 @@ export interface operations {
             };
         };
         responses: {
+            /** @description The action is complete, but the user should know something about the files. */
+            200: {
+                headers: {
+                    /** @description The revision of the object. */
+                    ETag?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UnpackWarningsView"];
+                };
+            };
             /** @description The action is complete. */
             204: {
                 headers: {

@@ -8,6 +8,7 @@ export {
   type RoutingFault,
 } from './address-providers.js';
 export * from './values.js';
+export * from './kept-names.js';
 export * from './plain-fields.js';
 export * from './site-settings.js';
 export * from './account-import.js';

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { KEPT_NAMES_SHOWN } from './kept-names.js';
 import { id } from './values.js';
 import { zipEncoding } from './zip-encodings.js';
 
@@ -87,6 +88,11 @@ export const fileAnswer = z.object({
     })
     .optional(),
   listing: fileListing.optional(),
+  /** Some of the unpacked paths whose names are not UTF-8. */
+  keptNames: z
+    .array(z.string().transform((path) => path.slice(0, 200)))
+    .max(KEPT_NAMES_SHOWN)
+    .optional(),
   /** Describes the file that was read or written. */
   file: z.object({ bytes: count, version: version.nullable() }).optional(),
 });

@@ -71,3 +71,4 @@ export {
   toolsDirectoryOf,
   toolSocketOf,
 } from './nginx-tools.js';
+export { MORE_SPACE, severalWebRoots, tooLargeForSite } from './import-refusals.js';

@@ -1,4 +1,13 @@
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync, truncateSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  truncateSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client';
@@ -133,8 +142,21 @@ describe('the import of an account', { timeout: 400_000 }, () => {
     expect([(await list('/sites')).length, (await list('/cron-jobs')).length]).toEqual([4, 3]);
   });
 
+  it('keeps the bytes of a name that is not UTF-8, and says so', async () => {
+    const name = Buffer.from('Men\xfc.txt', 'latin1');
+    const inside = (directory: string): Buffer => Buffer.concat([Buffer.from(`${directory}/`), name]);
+    const news = join(node.directory, 'cpmove-acme/homedir/news');
+    mkdirSync(news, { recursive: true });
+    writeFileSync(inside(news), 'menu');
+    await node.pack('acme');
+    expect(await cli('accounts import cpmove-acme.tar.gz --yes')).toMatch(/not UTF-8.*news\/Men\\xfc\.txt/);
+    expect(readFileSync(inside(homeOf('acme-news', 'html/news')), 'utf8')).toBe('menu');
+  });
+
   it('keeps the import of single sites from replacing a former home directory', async () => {
     expect(await cli('sites import acme cpmove-acme.tar.gz', 5)).toContain('has its former home directory in html');
+    expect(await cli('sites import acme cpmove-acme.tar.gz --cpanel', 5)).toContain('former home directory in html');
+    expect(countOf('cpanel.import')).toBe(0);
   });
 
   it('asks again before an old, failed import overwrites what a later one has brought', async () => {

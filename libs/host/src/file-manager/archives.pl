@@ -34,6 +34,8 @@ sub run_writer {
     if $complaints =~ /^(.*?): (Path contains '\.\.'|Cannot extract through symlink)/m;
   refuse('conflict', "$failure, because the archive has a password.") if $complaints =~ /passphrase|is encrypted/i;
   refuse('conflict', "$failure, because the file is not an archive.") if $complaints =~ /Unrecognized archive|mtree spec/;
+  refuse('conflict', "$failure, because a name in the archive is marked as UTF-8, but is not. Pack it again with tar --format=gnu.")
+    if $complaints =~ /name can't be converted from UTF-8/;
   my ($first) = $complaints =~ /\A(?:bsdtar: |cp: )?(.+)/;
   refuse('conflict', "$failure: " . ($first // 'the program was killed') =~ s{\Q$root\E/}{}gr);
 }
@@ -96,16 +98,20 @@ sub leads_out {
 }
 
 # Checks all unpacked entries, and gives them modes with which the site works and nobody else can write.
+# Returns some of the paths whose names are not UTF-8.
 sub vet_entries {
   my ($work, $directory) = @_;
+  my @kept_names;
   walk(sub {
     my ($path) = @_;
     my ($mode, $name) = ((lstat $path)[2], substr $path, length($work) + 1);
+    push @kept_names, $name if @kept_names < $order{keptNamesShown} && !is_utf8(name_of($path));
     return chmod $mode & 0755 | 0700 | ($mode & 044) >> 2, $path if -d _;
     return chmod $mode & 0755 | 0400, $path if -f _;
     -l _ or refuse('conflict', "$UNPACK_FAILED, because $name is a special file.");
     refuse('conflict', "$UNPACK_FAILED, because the link $name leads out of the site.") if leads_out("$directory/$name", readlink $path);
   }, map { "$work/$_" } read_names($work));
+  return @kept_names;
 }
 
 # Lists the renames that merge the unpacked entries into the directory.
@@ -141,10 +147,10 @@ sub perform_unpack {
   my @options = (qw(--passphrase none --exclude __MACOSX), $name_options eq '' ? () : "--options=$name_options");
   run_writer('the contents of ' . shown($archive), $UNPACK_FAILED, $BSDTAR, '-xf', $archive, @options, '-C', $work);
   chmod 0700, $work;
-  vet_entries($work, $directory);
+  my @kept_names = vet_entries($work, $directory);
   assert_written($work, 'the contents of ' . shown($archive));
   make_directories($directory);
   my @renames = plan_merge($work, $directory);
   rename $_->[0], $_->[1] or fail('finish unpacking at', $_->[1]) for @renames;
-  return '';
+  return '"keptNames":[' . join(',', map { quote_json($_) } @kept_names) . ']';
 }

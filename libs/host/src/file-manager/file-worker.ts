@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
-import { FILE_LIMITS, type FileAnswer, type FileOrder, type ZipEncoding } from '#libs/contracts';
+import { FILE_LIMITS, type FileAnswer, type FileOrder, KEPT_NAMES_SHOWN, type ZipEncoding } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { startCheaply } from '../command/spawn-runner.js';
 import type { StartedProgram } from '../command/start-program.js';
@@ -31,7 +31,12 @@ export function startFileWorker(order: FileOrder, { enter, ...terms }: FileArea)
   const command = enter({ program: '/usr/bin/perl', args: ['-e', SCRIPT] });
   const { program, args } = wrapCommand(command, { deathSignal: 'TERM' });
   const worker = startCheaply(program, args);
-  const line = formatOrder({ ...order, ...terms, versionedBytes: FILE_LIMITS.versionedBytes });
+  const line = formatOrder({
+    ...order,
+    ...terms,
+    versionedBytes: FILE_LIMITS.versionedBytes,
+    keptNamesShown: KEPT_NAMES_SHOWN,
+  });
   worker.stdin.on('error', () => undefined).write(line);
   return worker;
 }

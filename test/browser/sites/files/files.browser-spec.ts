@@ -151,6 +151,18 @@ it('asks for the encoding of a ZIP archive whose names are not UTF-8', async () 
   await button('Отчёт.txt').waitFor();
 });
 
+it('says which names of a tar archive are not UTF-8', async () => {
+  await openWith(String.raw`touch $'Men\xfc.txt'; tar cf a.tar --remove-files Men*`);
+  await choose('a.tar', 'Unpack');
+  await button('Unpack', dialog()).click();
+  await dialog()
+    .getByText(String.raw`Men\xfc.txt`)
+    .waitFor();
+  await expectFit(page, 'file-unpack-warning');
+  await dialog().getByText('Close', { exact: true }).click();
+  await button(String.raw`Men\xfc.txt`).waitFor();
+});
+
 it('creates, packs, unpacks, protects, moves and deletes', async () => {
   await openWith('touch a');
   await button('New file').click();

@@ -112,10 +112,40 @@ it('knows every encoding that the API offers', async () => {
   }
 });
 
-it('keeps the bytes of the names in a tar archive, and says so in an import', async () => {
-  await host.shell(String.raw`touch grüß $'Men\xfc.txt'; tar cf a.zip grüß Men*`);
-  expect((await runImport()).warnings).toEqual([expect.stringMatching(/not UTF-8.*: Men\\374\.txt$/)]);
-  expect(await host.shell('ls -b html')).toBe('Men\\374.txt\ngrüß');
+describe('a name in a tar archive that is not UTF-8', () => {
+  const WARNING = expect.stringMatching(/not UTF-8.*: grüß\/Men\\xfc\.txt$/) as string;
+  const pack = (program: string) =>
+    host.shell(String.raw`mkdir grüß; touch $'grüß/Men\xfc.txt'; ${program} -cf a.zip grüß 2>/dev/null; rm -r grüß`);
+  const listNames = () => host.shell('cd html; ls -b grüß');
+
+  it.each(['tar', 'tar --format=pax', 'bsdtar'])(
+    'keeps its bytes in an import from %s, with a warning',
+    async (tar) => {
+      await pack(tar);
+      expect((await runImport()).warnings).toEqual([WARNING]);
+      expect(await listNames()).toBe(String.raw`Men\374.txt`);
+    },
+  );
+
+  it.each(['tar', 'bsdtar'])('keeps its bytes when it is unpacked from %s, with a warning', async (tar) => {
+    await pack(tar);
+    const answer = await host.owner.post(`/sites/${host.siteId}/files/unpack`, { path: 'a.zip', to: 'html' });
+    expect([answer.status, answer.body]).toEqual([200, { warnings: [WARNING] }]);
+    expect(await listNames()).toBe(String.raw`Men\374.txt`);
+  });
+
+  it('is named as the cause if the archive claims that it is UTF-8', async () => {
+    await pack('tar --format=pax');
+    expect(await unpack()).toMatch(/^conflict: Nothing was unpacked, because .* marked as UTF-8.*--format=gnu/);
+  });
+
+  it('is named as the cause if it is in the path of the web root', async () => {
+    await host.shell(String.raw`mkdir $'B\xfcro'; touch $'B\xfcro/index.html'; tar cf a.zip B*ro`);
+    const site = { user: 'shop', uid: host.uid, domains: [] };
+    await expect(
+      importSite({ site, source: join(host.home, 'a.zip'), www: dirname(host.home), now: new Date() }),
+    ).rejects.toThrow(/The path of the web root, B.ro, is not UTF-8/);
+  });
 });
 
 it('does not give an encoding to an agent of release 0.4, which would ignore it', async () => {

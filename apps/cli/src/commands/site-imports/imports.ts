@@ -1,5 +1,5 @@
 import { type Command, Option } from 'commander';
-import { unwrap, type Schemas } from '#libs/api-client';
+import { ApiProblem, unwrap, type Schemas } from '#libs/api-client';
 import { asChange, idempotent, reportChange, secondsOf, type ChangeOptions } from '../../change.js';
 import { sizeText } from '../../output/sizes.js';
 import type { Column } from '../../output/table.js';
@@ -62,7 +62,10 @@ export function addImports(noun: Command, sessionOf: SessionOf): void {
         if (options.cpanel === true) session.printer.note('This preview shows only the web files.');
         return;
       }
-      if (options.cpanel === true) await importAccount(session, id, source, options);
+      if (options.cpanel === true) {
+        await checkFiles(session, id, { source, ...pages });
+        await importAccount(session, id, source, options);
+      }
       const answer = await session.api.POST('/api/v1/sites/{id}/import', { params, body: { source, ...pages } });
       const operation = await reportChange(session, unwrap(answer).body, options);
       const { leftOut = [], former, warnings = [] } = (operation?.result ?? {}) as Partial<Imported>;
@@ -94,6 +97,17 @@ async function listDataNodes(session: Session, { service }: ImportOptions): Prom
   const { items } = unwrap(await session.api.GET('/api/v1/database-services')).body;
   const writers = items.filter(({ name }) => name === (service ?? name)).map(({ status }) => status.writer);
   return [...writers, (await findMailService(session))?.status.holder].filter((name) => typeof name === 'string');
+}
+
+/** Throws if the files would be refused, so that no database is replaced for an import that cannot be finished. */
+async function checkFiles(session: Session, id: string, files: Schemas['ImportSite']): Promise<void> {
+  const request = { params: { path: { id } }, body: { ...files, isStrict: true } };
+  try {
+    unwrap(await session.api.POST('/api/v1/sites/{id}/import/examine', request));
+  } catch (error) {
+    if (!(error instanceof ApiProblem) || error.code !== 'command-timeout') throw error;
+    session.printer.note(`${files.source} is too large to check in advance whether its files fit into the site.`);
+  }
 }
 
 /** Always waits, because the pages must not be served before their data is there. WordPress would offer its installer. */

@@ -1,5 +1,5 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
-import { IsIn, IsString, Matches, MaxLength } from 'class-validator';
+import { IsBoolean, IsIn, IsString, Matches, MaxLength } from 'class-validator';
 import { IMPORT_SOURCE, IMPORTED_PAGES, ZIP_ENCODINGS, type ZipEncoding } from '#libs/contracts';
 import { Optional } from '../../platform/http/bodies/text.js';
 
@@ -39,6 +39,15 @@ export class ExamineImport extends ImportedPages {
   @IsString()
   @Matches(IMPORT_SOURCE, SOURCE)
   source?: string;
+
+  /**
+   * If true, the request fails if an import of the source would be refused now, for example for lack of space. If the
+   * source is too large to check in time, it fails with `command-timeout`.
+   */
+  @ApiPropertyOptional({ default: false })
+  @Optional()
+  @IsBoolean()
+  isStrict?: boolean;
 }
 
 export class ImportSourceView {

@@ -32,7 +32,7 @@ export class SiteImportsController {
    */
   @Post('examine')
   @HttpCode(200)
-  @Creates('not-found', 'node-unreachable', 'encoding-required')
+  @Creates('not-found', 'node-unreachable', 'encoding-required', 'node-busy', 'command-timeout')
   @Shows(ImportExaminationView, 200, 'The available sources, and what would be imported.')
   examine(
     @CurrentActor() actor: Actor,

@@ -18,8 +18,7 @@ import { conditionOf } from '../../storage/stores/store-status.js';
 import { StoreEntity } from '../../storage/model/store.entity.js';
 import { StoreUsage } from '../../storage/stores/store-usage.js';
 import { importingMachine } from './importing-machine.js';
-import { assertNodeIsIdle, assertSiteIsIdle } from '../model/open-imports.js';
-import { hasOrigin } from '../model/site-origins.js';
+import { assertImportable, assertPlanWorks } from './import-obstacles.js';
 import type { ExamineImport, ImportExaminationView, ImportSite } from './site-import.dto.js';
 import { restartPhpAfter } from '../../sites/model/cache-times.js';
 
@@ -52,14 +51,15 @@ export class SiteImports {
   async examine(
     actor: Actor,
     siteId: string,
-    { source, from, encoding }: ExamineImport,
+    { source, from, encoding, isStrict = false }: ExamineImport,
   ): Promise<ImportExaminationView> {
     const site = await this.sites.getUnarchived(siteId);
     const { machine, roomBytes } = await this.placeOf(site, this.transactor.reader);
     const { id: machineId, name: machineName } = machine;
     const names = encodingFor(machine, encoding);
-    try {
-      const answer = await this.questions.queryNode(actor, {
+    if (isStrict) await assertImportable(this.transactor.reader, site, machine, from);
+    const examination = await this.questions
+      .queryNode(actor, {
         machineId,
         machineName,
         type: 'import.examine',
@@ -69,11 +69,13 @@ export class SiteImports {
         title:
           source === undefined ? `List the import sources on ${machineName}` : `Inspect ${source} on ${machineName}`,
         step: 'Read the import directory',
+      })
+      .then((answer) => ({ node: machineName, roomBytes, ...importAnswer.parse(answer) }))
+      .catch((error: unknown) => {
+        throw refusalOf(error, isStrict);
       });
-      return { node: machineName, roomBytes, ...importAnswer.parse(answer) };
-    } catch (error) {
-      throw refusalOf(error);
-    }
+    if (isStrict) assertPlanWorks(site, examination);
+    return examination;
   }
 
   /** Starts an import. The site serves its previous pages until the new ones are complete. */
@@ -87,17 +89,8 @@ export class SiteImports {
       work: async (tx) => {
         await lockUntilCommit(tx, 'hosting');
         const site = await this.sites.getUnarchived(siteId);
-        if (from === undefined && site.documentRoot !== '' && (await hasOrigin(tx, siteId)))
-          throw new DomainError(
-            'conflict',
-            `${site.name} has its former home directory in html, and serves ${site.documentRoot} in it.`,
-            {
-              hint: 'Repeat the import of its account, or name the directory that replaces html with "from".',
-            },
-          );
         const { machine, store, roomBytes } = await this.placeOf(site, tx);
-        await assertNodeIsIdle(tx, machine);
-        await assertSiteIsIdle(tx, site);
+        await assertImportable(tx, site, machine, from);
         const { id: machineId, name: machineName } = machine;
         const subject = { type: 'site', id: site.id, name: site.name };
         const operation = await this.operations.create(tx, {
@@ -153,7 +146,9 @@ function encodingFor({ name, report }: ReportingNode, encoding: ZipEncoding | un
   throw new DomainError('conflict', `The agent on ${name} is too old to accept an encoding: update it.`);
 }
 
-function refusalOf(error: unknown): DomainError {
+function refusalOf(error: unknown, isStrict: boolean): DomainError {
+  if (isStrict && error instanceof QuestionFailed && error.failureCode === 'command-timeout')
+    return new DomainError('command-timeout', error.message, { cause: error });
   if (error instanceof QuestionFailed && error.failureCode === 'encoding-required')
     return new DomainError('encoding-required', error.message, { ...ENCODING_ADVICE, cause: error });
   return new DomainError('conflict', messageOf(error), { cause: error });

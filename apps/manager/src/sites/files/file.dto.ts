@@ -121,6 +121,12 @@ export class UnpackArchive extends FilePath {
   encoding?: ZipEncoding;
 }
 
+export class UnpackWarningsView {
+  /** For example, that some names are not UTF-8. */
+  @ApiProperty({ type: [String] })
+  warnings!: string[];
+}
+
 export class FileEntryView {
   /** Control characters, and bytes that are not UTF-8, are written as `\xNN`. Paths accept the name as it is here. */
   name!: string;

@@ -2,6 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
 import { Injectable } from '@nestjs/common';
 import {
+  describeKeptNames,
   type FileAnswer,
   type FileFacts,
   type FileListing,
@@ -106,13 +107,19 @@ export class Files {
     await this.performAudited(access, order, connection).finally(() => connection.close());
   }
 
-  async unpack(access: FileAccess, order: OrderOf<'unpack'>): Promise<void> {
-    if (order.encoding === undefined) return this.change(access, order);
-    const able = this.reports
-      .readFor(access.machines)
+  /** Returns the warnings for the user. */
+  async unpack(access: FileAccess, order: OrderOf<'unpack'>): Promise<string[]> {
+    const machines = order.encoding === undefined ? access.machines : this.selectEncodingAware(access.machines);
+    const connection = await this.prepare({ ...access, machines }, order);
+    const { keptNames = [] } = await this.performAudited(access, order, connection).finally(() => connection.close());
+    return describeKeptNames(keptNames);
+  }
+
+  private selectEncodingAware(machines: readonly Machine[]): Machine[] {
+    const aware = this.reports
+      .readFor(machines)
       .filter(({ report }) => messagesVersionOf(report?.agentVersion) >= ZIP_ENCODINGS_SINCE);
-    const machines = access.machines.filter(({ id }) => able.some((node) => node.id === id));
-    if (machines.length > 0) return this.change({ ...access, machines }, order);
+    if (aware.length > 0) return machines.filter(({ id }) => aware.some((node) => node.id === id));
     throw new OwnerConflict("The site's servers are too old to accept an encoding. Try again after their upgrade.");
   }
 

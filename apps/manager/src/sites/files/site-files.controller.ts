@@ -15,6 +15,7 @@ import {
   PlaceFiles,
   SetFileMode,
   UnpackArchive,
+  UnpackWarningsView,
   UploadQuery,
 } from './file.dto.js';
 import { Files } from './files.service.js';
@@ -122,17 +123,22 @@ export class SiteFilesController {
   @Post('unpack')
   @HttpCode(204)
   @ChangesFiles('encoding-required')
+  @Shows(UnpackWarningsView, 200, 'The action is complete, but the user should know something about the files.')
   async unpack(
     @CurrentActor() actor: Actor,
     @IdParam() id: string,
     @Body() { path, to, replacesFiles = false, encoding }: UnpackArchive,
-  ): Promise<void> {
-    await this.files.unpack(await this.files.accessSite(actor, id), {
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<UnpackWarningsView | undefined> {
+    const warnings = await this.files.unpack(await this.files.accessSite(actor, id), {
       action: 'unpack',
       path,
       to,
       replacesFiles,
       encoding,
     });
+    if (warnings.length === 0) return undefined;
+    void reply.status(200);
+    return { warnings };
   }
 }

@@ -9,6 +9,7 @@ import { embedFile, pipeFiltered, wrapCommand } from '#libs/host';
 import { oneLine } from '../../shared/one-line.js';
 import { asSiteUser, replacePages, statAsSite } from '../../shared/site-user.js';
 import { explainImportError, removeAbandonedImports } from '../files/import-site.js';
+import { reportKeptNames } from '../files/kept-names.js';
 import { protectPages } from '../files/protect-pages.js';
 import { type Entry, openDirectory } from '../files/source-files.js';
 import { isRealDirectory, resolveInHome } from './reading/real-files.js';
@@ -52,6 +53,7 @@ export async function copySiteFiles(
     const pages = { files: openDirectory(staging.home), parentFiles: await listParentFiles(staging.home, order.root) };
     const protection = await protectPages(site.uid, `${copy}/${order.root}`, pages, order.usesApache);
     for (const { text, needsAction } of protection) found[needsAction ? 'tasks' : 'notes'].push(text);
+    found.notes.push(...(await reportKeptNames(asUser, copy)));
     return found;
   } catch (error) {
     await removeSiteCopy(site, order.importId).catch(() => undefined);

@@ -1,20 +1,18 @@
-import { isUtf8 } from 'node:buffer';
 import { randomBytes } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import type { ServedSite, ZipEncoding } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { oneLine } from '../../shared/one-line.js';
+import { MORE_SPACE, severalWebRoots, tooLargeForSite } from '#libs/sites';
 import { readLines } from '../../shared/read-lines.js';
 import { asSiteUser, replacePages, type RunAsSite } from '../../shared/site-user.js';
 import type { LeftOut } from './contents.js';
-import { type ChosenPages, readSource, severalWebRoots } from './import-source.js';
+import { type ChosenPages, readSource } from './import-source.js';
+import { reportKeptNames } from './kept-names.js';
 import { openModes, protectPages } from './protect-pages.js';
 import { LISTING_LINE_BYTES } from './source-files.js';
 
 /** Arguments of find(1) that match the leftovers of interrupted imports: work directories unchanged for a day. */
 const ABANDONED = ['-mindepth', '1', '-maxdepth', '1', '-name', '.import-*', '-mmin', '+1440'];
-const KEPT_NAMES = 'Names that are not UTF-8 keep their bytes, so that existing links to them work. Examples:';
-const SHOWN_NAMES = 3;
 
 export interface SiteImport {
   readonly site: Pick<ServedSite, 'user' | 'uid' | 'domains'>;
@@ -58,7 +56,7 @@ export async function importSite(wanted: SiteImport): Promise<ImportedFiles> {
   if (pages === null) throw severalWebRoots(choices);
   const chosen = pages.from;
   const { files, bytes } = contents.within(chosen);
-  if (roomBytes !== null && bytes > roomBytes) throw tooLarge(site.user, bytes, roomBytes);
+  if (roomBytes !== null && bytes > roomBytes) throw tooLargeForSite(site.user, bytes, roomBytes);
   const token = randomBytes(4).toString('hex');
   const fresh = `${home}/.import-${token}`;
   const former = `${home}/html-before-${now.toISOString().slice(0, 10)}-${token}`;
@@ -66,15 +64,13 @@ export async function importSite(wanted: SiteImport): Promise<ImportedFiles> {
   try {
     await asUser('/usr/bin/mkdir', ['-m', '0755', fresh]);
     await removeAbandonedImports(asUser, home);
-    const { entries, invalidNames } = await unpack(pages, contents.dumpsIn(chosen), fresh, asUser, (done) =>
-      onEntry?.(done, files),
-    );
+    const entries = await unpack(pages, contents.dumpsIn(chosen), fresh, asUser, (done) => onEntry?.(done, files));
     if (entries === 0) throw new DomainError('invalid-input', `There is nothing in ${chosen || source}.`);
     const warnings = [
       ...(await openModes(asUser, fresh)),
       ...(await protectPages(site.uid, fresh, pages)).map(({ text }) => text),
+      ...(await reportKeptNames(asUser, fresh)),
     ];
-    if (invalidNames.length > 0) warnings.push(oneLine(`${KEPT_NAMES} ${invalidNames.join(', ')}`, 500));
     await wanted.prepare?.(fresh);
     await replacePages(asUser, home, fresh, former);
     return { entries, from: chosen, former, leftOut: contents.besides(chosen), warnings };
@@ -93,7 +89,7 @@ async function unpack(
   into: string,
   asUser: RunAsSite,
   onEntry: (done: number) => void,
-): Promise<{ entries: number; invalidNames: string[] }> {
+): Promise<number> {
   const root = `${files.memberPrefix}${directory === '' ? '' : `${directory}/`}`;
   const depth = directory === '' ? 0 : root.split('/').length - 1;
   const excluded = dumps.map(
@@ -114,39 +110,18 @@ async function unpack(
     ...member,
   ];
   let entries = 0;
-  const invalidNames: string[] = [];
   const count = async (lines: Readable): Promise<void> => {
-    for await (const line of readLines(lines, LISTING_LINE_BYTES)) {
-      if (!/^(\.\/)?$/.test(line)) onEntry((entries += 1));
-      if (invalidNames.length < SHOWN_NAMES && !isUtf8(unescapeName(line))) invalidNames.push(line);
-    }
+    for await (const line of readLines(lines, LISTING_LINE_BYTES)) if (!/^(\.\/)?$/.test(line)) onEntry((entries += 1));
   };
   await files.openTar((input) => asUser('/usr/bin/tar', args, { input, output: count }));
-  return { entries, invalidNames };
+  return entries;
 }
-
-/** tar(1) lists each byte outside of ASCII in octal. */
-const unescapeName = (name: string): Buffer =>
-  Buffer.from(
-    name.replaceAll(/\\(?:\\|([0-7]{3}))/g, (_, octal?: string) =>
-      octal === undefined ? '\\' : String.fromCharCode(parseInt(octal, 8)),
-    ),
-    'latin1',
-  );
 
 /**
  * Returns a tar(1) pattern that matches exactly this name. Bytes that are not valid UTF-8 were lost when the archive
  * was listed, so they become wildcards.
  */
 const tarPattern = (name: string): string => name.replaceAll(/[\\*?[\]]/g, '\\$&').replaceAll('\uFFFD', '*');
-
-const mebibytes = (bytes: number): string => `${Math.ceil(bytes / 1024 ** 2)} MiB`;
-const MORE_SPACE = { hint: 'Raise the quota of the site first, or free up space on its store.' };
-
-const tooLarge = (user: string, bytes: number, roomBytes: number): DomainError => {
-  const message = `The pages need ${mebibytes(bytes)}, but ${user} has only ${mebibytes(roomBytes)} left. Nothing was changed.`;
-  return new DomainError('conflict', message, MORE_SPACE);
-};
 
 export function explainImportError(
   error: unknown,

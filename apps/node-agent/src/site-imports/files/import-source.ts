@@ -1,6 +1,7 @@
 import type { ZipEncoding } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { chooseNameOptions } from '#libs/host';
+import { severalWebRoots } from '#libs/sites';
 import { Contents } from './contents.js';
 import { findCpanelHost, HOST_FILE } from './cpanel-hosts.js';
 import { HtaccessEntries } from './htaccess-entries.js';
@@ -79,6 +80,7 @@ export async function readSource(path: string, question: SourceQuestion): Promis
   const from = question.from?.replaceAll(/^(\.?\/)+|^\.$|\/+$/g, '') ?? (choices.length > 1 ? null : choices[0]);
   if (from === undefined) throw noWebRoot('the source', 'DIRECTORY, or --from . to publish everything');
   if (from === null) return { contents, choices, pages: null };
+  assertUtf8(from);
   const archive = [...archives].find(([name]) => `${from}/`.startsWith(`${name}/`));
   if (archive === undefined)
     return { contents, choices, pages: { from, files, directory: from, parentFiles: htaccess.listAbove(from) } };
@@ -129,7 +131,16 @@ async function readInnerArchive(
   const [directory] = choices;
   if (directory === undefined) throw noWebRoot(name, `${name}/DIRECTORY`);
   if (choices.length > 1) throw severalWebRoots(choices.map(inSource));
+  assertUtf8(inSource(directory));
   return { from: inSource(directory), files, directory, parentFiles: htaccess.listAbove(directory) };
+}
+
+/** A listing has U+FFFD in place of bytes that are not UTF-8, so tar(1) cannot be asked for such a directory. */
+function assertUtf8(webRoot: string): void {
+  if (!webRoot.includes('\uFFFD')) return;
+  throw new DomainError('invalid-input', `The path of the web root, ${webRoot}, is not UTF-8.`, {
+    hint: 'Rename that directory in the source.',
+  });
 }
 
 /** Narrows the candidates to the one that is named after a domain of the site, if there is exactly one. */
@@ -146,10 +157,3 @@ const noWebRoot = (place: string, example: string): DomainError =>
     `No web root was found in ${place}: it has no index file and no directory such as public_html or httpdocs.`,
     { hint: `Name the directory that visitors may see with --from ${example}.` },
   );
-
-export function severalWebRoots(choices: readonly string[]): DomainError {
-  const shown = choices.slice(0, 5).map((path) => path || '.');
-  return new DomainError('invalid-input', `The source has several possible web roots: ${shown.join(', ')}.`, {
-    hint: `Choose one with "from", such as ${shown[0] ?? ''}`,
-  });
-}

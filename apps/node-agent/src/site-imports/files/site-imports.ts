@@ -5,7 +5,7 @@ import type {
   ImportResult,
   SiteImport as WantedImport,
 } from '#libs/contracts';
-import { DomainError } from '#libs/errors';
+import { DomainError, type ErrorCode } from '#libs/errors';
 import { SITES_FOLDER } from '#libs/sites';
 import { keptAt } from '#libs/storage';
 import type { Clock } from '../../shared/clock.js';
@@ -36,6 +36,8 @@ interface SitePlace {
 
 const SHOWN = 50;
 const PATIENCE_MS = 45_000;
+/** The manager treats these errors differently from other refusals. */
+const KEPT_CODES: ReadonlySet<ErrorCode> = new Set(['encoding-required', 'command-timeout']);
 
 /**
  * Runs the imports that the manager requests, from the import directory into sites whose files this node can access.
@@ -150,9 +152,6 @@ export async function explaining<T>(work: () => Promise<T>): Promise<T> {
   } catch (error) {
     if (!(error instanceof DomainError)) throw error;
     const hint = error.hint === undefined ? '' : ` ${error.hint}`;
-    throw new CommandRefused(
-      error.code === 'encoding-required' ? error.code : 'import-refused',
-      `${error.message}${hint}`,
-    );
+    throw new CommandRefused(KEPT_CODES.has(error.code) ? error.code : 'import-refused', `${error.message}${hint}`);
   }
 }

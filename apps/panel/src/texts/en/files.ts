@@ -50,6 +50,7 @@ export const files = {
     archive: 'Name of the archive',
     archiveHelp:
       'It must end in .zip or .tar.gz. Visitors can download it if the site uses Apache, or if you set its permissions to 644.',
+    unpacked: 'The archive was unpacked',
     replaceExisting: 'Replace existing files',
     removeWhy: 'Directories are deleted with their contents. Only a backup can bring them back.',
     modeTitle: (names: readonly string[]) => `Permissions of ${named(names)}`,

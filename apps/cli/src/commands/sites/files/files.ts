@@ -11,7 +11,10 @@ import { downloadFile, IMPORT_FILE, SITE_FILE, uploadFile } from './transfers.js
 import { type ZipEncodingOption, zipEncodingOption } from './zip-encoding.js';
 
 type Entry = Schemas['FileEntryView'];
-type Send = (api: ApiClient, params: { path: { id: string } }) => Promise<{ response: Response; error?: unknown }>;
+type Send = (
+  api: ApiClient,
+  params: { path: { id: string } },
+) => Promise<{ response: Response; error?: unknown; data?: Schemas['UnpackWarningsView'] | undefined }>;
 
 interface ReplaceOption {
   readonly replace: boolean;
@@ -84,8 +87,11 @@ function addTransfers(files: Command, sessionOf: SessionOf): void {
 function addChanges(files: Command, sessionOf: SessionOf): void {
   const change = async (site: string, done: string, send: Send): Promise<void> => {
     const session = sessionOf(files);
-    unwrap(await send(session.withTimeout(FILE_LIMITS.workMs), { path: { id: await findSiteId(session, site) } }));
-    session.printer.note(safeText(done));
+    const answer = await send(session.withTimeout(FILE_LIMITS.workMs), {
+      path: { id: await findSiteId(session, site) },
+    });
+    unwrap(answer);
+    for (const line of [done, ...(answer.data?.warnings ?? [])]) session.printer.note(safeText(line));
   };
   files
     .command('mkdir <site> <path>')

@@ -1,5 +1,6 @@
 import { Checkbox } from '@patternfly/react-core';
 import { type ReactElement, useState } from 'react';
+import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
 import { siteFileUrl, uploadFile } from '../../../api/files.js';
 import { texts } from '../../../texts/index.js';
@@ -8,6 +9,7 @@ import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
 import { needsEncoding, type ZipEncoding, ZipEncodingChoice } from '../../../ui/files/zip-encoding-choice.js';
 import { type FileAction, type FileEntry, joinPath } from './directory.js';
 import { FileEditor } from './file-editor.js';
+import { UnpackWarnings } from './unpack-warnings.js';
 
 export interface AskedAction {
   readonly action: FileAction | 'newFile' | 'newDirectory';
@@ -91,22 +93,27 @@ function UnpackDialog(props: FileDialogProps): ReactElement {
   const initial = props.directory || '/';
   const [target, setTarget] = useState(initial);
   const [encoding, setEncoding] = useState<ZipEncoding | null>(null);
-  const send = async (replacesFiles: boolean): Promise<void> => {
+  const [warnings, setWarnings] = useState<readonly string[]>([]);
+  const title = t.actionTitle(t.actions.unpack, names);
+  const send = async (replacesFiles: boolean): Promise<Schemas['UnpackWarningsView'] | undefined> => {
     const to = target === initial ? target : target.trim();
     const body = { path: paths[0] ?? '', to, replacesFiles, ...(encoding ? { encoding } : {}) };
-    await answerOf(api.POST('/api/v1/sites/{id}/files/unpack', { params, body })).catch((error: unknown) => {
+    return answerOf(api.POST('/api/v1/sites/{id}/files/unpack', { params, body })).catch((error: unknown) => {
       if (needsEncoding(error)) setEncoding(encoding ?? '');
       throw error;
     });
   };
+  if (warnings.length > 0) return <UnpackWarnings title={title} warnings={warnings} onClose={props.onClose} />;
   return (
     <FormDialog
       size="small"
-      title={t.actionTitle(t.actions.unpack, names)}
+      title={title}
       submit={t.actions.unpack}
       isFit={target.trim() !== '' && encoding !== ''}
       send={({ over }) => send(over !== null)}
       insist={{ codes: ['name-taken'], text: t.replaceExisting }}
+      staysOpen
+      onDone={(answer) => (answer === undefined ? props.onClose() : setWarnings(answer.warnings))}
       onClose={props.onClose}
     >
       <TextField label={t.target} help={t.targetHelp} value={target} onChange={setTarget} isRequired autoFocus />
