@@ -71,10 +71,21 @@ export function addressesOfNetwork(text: string, most: number): string[] | null 
   return addressesBetween(fromNumber(low, family), fromNumber(low + size - 1n, family), most);
 }
 
+/** Whether any text in the value has U+FFFD, which replaces bytes that could not be decoded when the file was read. */
+export const isDamaged = (value: unknown): boolean => JSON.stringify(value).includes('\uFFFD');
+
+export const DAMAGED = 'has a character that was read in the wrong encoding';
+
+/** Returns the path as the target of an HTTP check, which must be ASCII. Null if it is not a valid path. */
+export function readTarget(path: string): string | null {
+  if (isDamaged(path) || /\p{Cs}/u.test(path)) return null;
+  const target = path.replaceAll(/\P{ASCII}+/gu, (letters) => encodeURIComponent(letters));
+  return /^\/[\x21-\x7e]{0,2047}$/.test(target) ? target : null;
+}
+
 /** Whether the text is a regular expression that a check accepts. */
 export function isPattern(text: string): boolean {
-  // U+FFFD replaces characters that could not be decoded when the file was read.
-  if (text.length === 0 || text.length > 500 || text.includes('\uFFFD')) return false;
+  if (text.length === 0 || text.length > 500 || isDamaged(text)) return false;
   try {
     return new RegExp(text, 'u').source !== '';
   } catch {

@@ -1,6 +1,6 @@
 import type { ImportRecord, Statement } from '../import-record.js';
 import type { DesiredCheck } from '../named-checks.js';
-import { addressOf, portOf } from '../values.js';
+import { addressOf, DAMAGED, isDamaged, portOf } from '../values.js';
 import type { CheckerSurroundings } from './checker-surroundings.js';
 import { dnsCheck, miscCheck, smtpCheck, udpCheck } from './plain-checkers.js';
 import { Scope } from './scope.js';
@@ -79,6 +79,8 @@ function readConnection(scope: Scope, { address, port }: CheckerSurroundings): D
   };
 }
 
+const hasDamagedWord = ({ words, block }: Statement): boolean => isDamaged(words) || (block ?? []).some(hasDamagedWord);
+
 /** Reads one checker block. Returns null if it cannot be imported; `record` then holds the reason. */
 export function readChecker(
   record: ImportRecord,
@@ -101,7 +103,8 @@ export function readChecker(
   const timing = checkTiming(readTiming(scope, surroundings.timing, kind.retryNames), kind.defaults);
   const wishes = kind.read(scope, surroundings);
   if (wishes === null) {
-    record.skip(statement, 'A required setting of this checker is missing or unsupported', 'Add the check by hand.');
+    const fault = hasDamagedWord(statement) ? DAMAGED : 'is missing or unsupported';
+    record.skip(statement, `A required setting of this checker ${fault}`, 'Add the check by hand.');
     return null;
   }
   return { statement, wishes: wishes.map((wish) => ({ ...timing, ...connection, ...wish })) };

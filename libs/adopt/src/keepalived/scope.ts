@@ -1,6 +1,6 @@
 import { quotedWordsOf } from '#libs/keepalived';
 import type { ImportRecord, Statement } from '../import-record.js';
-import { integerOf, millisecondsOf } from '../values.js';
+import { DAMAGED, integerOf, isDamaged, millisecondsOf } from '../values.js';
 
 const TRUE = new Set(['on', 'true', 'yes']);
 const FALSE = new Set(['off', 'false', 'no']);
@@ -46,7 +46,8 @@ export class Scope {
     if (last === undefined) return undefined;
     const value = valueOf(last);
     if (value === null) {
-      this.record.skip(last, `The value is not ${expected}`, 'Fix the value, or set it by hand after adoption.');
+      const why = isDamaged(last.words) ? `The value ${DAMAGED}` : `The value is not ${expected}`;
+      this.record.skip(last, why, 'Fix the value, or set it by hand after adoption.');
       return undefined;
     }
     this.record.markImported(last);

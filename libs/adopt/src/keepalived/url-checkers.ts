@@ -1,11 +1,10 @@
 import type { DesiredCheck } from '../named-checks.js';
 import type { Statement } from '../import-record.js';
-import { integerOf, isHostName, isPattern } from '../values.js';
+import { integerOf, isHostName, isPattern, readTarget } from '../values.js';
 
 import { Scope } from './scope.js';
 
 const HOST = /^[a-zA-Z0-9_.:[\]-]{1,255}$/;
-const TARGET = /^\/[\x21-\x7e]{0,2047}$/;
 const STATUSES_MAX = 16;
 
 function statusesOf(words: readonly string[]): { from: number; to: number }[] | null {
@@ -34,11 +33,7 @@ function readUrl(outer: Scope, url: Statement, inherited: string | undefined): D
   outer.record.markImported(url);
   const scope = new Scope(outer.record, url.block);
   const path = scope.all('path');
-  const target = scope.value(
-    ['path'],
-    ([word]) => (TARGET.test(word ?? '') ? (word ?? null) : null),
-    'a path that starts with /',
-  );
+  const target = scope.value(['path'], ([word = '']) => readTarget(word), 'a path that starts with /');
   if (path.length > 0 && target === undefined) return null;
   const statuses = scope.value(['status_code'], statusesOf, 'a list of status codes from 100 to 599');
   const host = hostOf(scope, inherited);

@@ -1,6 +1,6 @@
 import type { HealthCheckSpec, ServiceHealth } from '#libs/contracts';
 import { namedChecks, type DesiredCheck } from '../named-checks.js';
-import { integerOf, isLine } from '../values.js';
+import { DAMAGED, integerOf, isDamaged, isLine } from '../values.js';
 import { negotiateCheck, type Exchange } from './negotiate.js';
 import type { Settings } from './settings.js';
 
@@ -72,6 +72,7 @@ function paceOf(settings: Settings): Pace {
 
 function programCheck(settings: Settings, { virtualArguments }: CheckContext): DesiredCheck | string {
   const command = settings.text('checkcommand') ?? '/bin/true';
+  if (isDamaged(command)) return `its command ${DAMAGED}`;
   const argv = [...command.trim().split(/\s+/), ...virtualArguments];
   if (!argv[0]?.startsWith('/') || argv.length > 32)
     return 'its command does not start with an absolute path, or has too many arguments';
@@ -87,6 +88,7 @@ function negotiateWishes(
   const wishes = new Map<string, DesiredCheck>();
   for (const exchange of exchanges) {
     const check = negotiateCheck(context.service, settings, exchange, context.protocol === 'tcp');
+    if (isDamaged(typeof check === 'string' ? exchange : check)) return `one of its values ${DAMAGED}`;
     if (typeof check === 'string') return check;
     if (check !== null) wishes.set(JSON.stringify(check), check);
   }

@@ -1,5 +1,5 @@
 import type { DesiredCheck } from '../named-checks.js';
-import { isLine, isPattern } from '../values.js';
+import { isLine, isPattern, readTarget } from '../values.js';
 import type { Settings } from './settings.js';
 
 /** The request and the expected response. A real server's own values override those of the service. */
@@ -21,7 +21,6 @@ export const serviceOfPort = (port: number): string => BY_PORT.get(port) ?? 'non
 export const portOfService = (service: string): number | null =>
   [...BY_PORT].find(([, name]) => name === service)?.[0] ?? null;
 
-const TARGET = /^\/[\x21-\x7e]{0,2047}$/;
 const HOST = /^[a-zA-Z0-9_.:[\]-]{1,255}$/;
 
 function expectOf({ receive }: Exchange): DesiredCheck | string {
@@ -32,8 +31,8 @@ function expectOf({ receive }: Exchange): DesiredCheck | string {
 function httpCheck(kind: 'http' | 'https', settings: Settings, exchange: Exchange): DesiredCheck | string {
   const request = exchange.request ?? '/';
   if (/^https?:\/\//.test(request)) return 'its request goes to a server other than the real server';
-  const target = request.startsWith('/') ? request : `/${request}`;
-  if (!TARGET.test(target)) return 'its request is not a valid path';
+  const target = readTarget(request.startsWith('/') ? request : `/${request}`);
+  if (target === null) return 'its request is not a valid path';
   const expect = expectOf(exchange);
   if (typeof expect === 'string') return expect;
   const methodOf = (text: string): string | null => (/^(GET|HEAD)$/i.test(text) ? text.toUpperCase() : null);
