@@ -33,7 +33,8 @@ const list = async (query: string) => (await host.owner.get(`${files}?${query}`)
 /** Returns `done`, or the reason for the refusal. */
 async function act(action: string, body: object): Promise<string> {
   const answer = await host.owner.post(`${files}/${action}`, body);
-  return answer.status === 204 ? 'done' : problemOf(answer).detail;
+  const isDone = answer.status === 204 || (action === 'unpack' && answer.status === 200);
+  return isDone ? 'done' : problemOf(answer).detail;
 }
 
 function startRequest(method: string, path: string, headers = {}) {
