@@ -84,12 +84,24 @@ describe(judgeRole.name, () => {
 });
 
 describe(findUnheldVirtualIps.name, () => {
-  const director = (isCarried: boolean | null): ReportingNode => ({
+  const NOW = Date.parse('2027-01-01T12:00:00Z');
+  const reportOf = (isCarried: boolean, stateAgeMs: number) => ({
+    at: new Date(NOW).toISOString(),
+    failover: { groups: [{ routerId: 7, isCarried, since: new Date(NOW - stateAgeMs).toISOString() }] },
+  });
+  const director = (isCarried: boolean | null, stateAgeMs = 60_000): ReportingNode => ({
     id: 'd',
     name: 'd',
     roles: ['director'],
     silence: '',
-    report: isCarried === null ? null : ({ failover: { groups: [{ routerId: 7, isCarried }] } } as MachineReport),
+    report: isCarried === null ? null : (reportOf(isCarried, stateAgeMs) as MachineReport),
+  });
+
+  it.each([
+    [1000, 'degraded'],
+    [11_000, 'down'],
+  ])('judges addresses that a director gave up %d ms ago as %s', (ms, state) => {
+    expect(findUnheldVirtualIps([director(false, ms), director(false)])).toMatchObject([{ state }]);
   });
 
   it.each([
@@ -98,7 +110,7 @@ describe(findUnheldVirtualIps.name, () => {
     [[null, false], ['unknown']],
     [[false, false], ['down']],
   ])('judges directors that hold %j', (claims, expected) => {
-    expect(findUnheldVirtualIps(claims.map(director)).map(({ state }) => state)).toEqual(expected);
+    expect(findUnheldVirtualIps(claims.map((claim) => director(claim))).map(({ state }) => state)).toEqual(expected);
   });
 });
 

@@ -6,7 +6,7 @@ type Role = Pick<WriterRoleView, 'id' | 'name' | 'state' | 'move'>;
 type Nodes = readonly Pick<ReportingNode, 'id' | 'report'>[];
 
 /** How long a node may take for one step of a handover, such as starting the role, before that is an outage. */
-const STEP_MS = 10_000;
+export const HANDOVER_STEP_MS = 10_000;
 
 /** Whether a handover of the role is making progress, and nothing else has failed. */
 function isBeingHandedOver({ id, state, move }: Role, nodes: Nodes): boolean {
@@ -16,7 +16,7 @@ function isBeingHandedOver({ id, state, move }: Role, nodes: Nodes): boolean {
     const own = report?.writerRoles?.find((one) => one.id === id);
     return report && own ? { ...own, nodeId, stateAgeMs: Date.parse(report.at) - Date.parse(own.since) } : [];
   });
-  const recent = candidates.filter(({ stateAgeMs }) => stateAgeMs < STEP_MS);
+  const recent = candidates.filter(({ stateAgeMs }) => stateAgeMs < HANDOVER_STEP_MS);
   // The order ends when the role is active. The role's service can report that it serves a moment later.
   if (move === null) return recent.some((one) => one.state === 'active' && one.switches[0]?.cause === 'handover');
   return recent.length > 0 && candidates.some(({ nodeId, trouble }) => nodeId === move.nodeId && trouble === null);

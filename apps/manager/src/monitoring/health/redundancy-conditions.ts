@@ -1,6 +1,7 @@
 import type { Condition } from '../../fleet/observations/machine-condition.js';
 import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import type { WriterRoleView } from '../../redundancy/roles/api/writer-role.dto.js';
+import { HANDOVER_STEP_MS } from './handovers.js';
 
 type Role = Pick<WriterRoleView, 'name' | 'kind' | 'state' | 'reason' | 'holder' | 'unprotectedReasons'>;
 
@@ -26,13 +27,21 @@ export function judgeRole(
  */
 export function findUnheldVirtualIps(nodes: readonly ReportingNode[]): Condition[] {
   const directors = nodes.filter(({ roles }) => roles.includes('director'));
-  const groups = directors.flatMap(({ report }) => report?.failover?.groups ?? []);
+  const groups = directors.flatMap(({ report }) =>
+    (report?.failover?.groups ?? []).map((group) => ({
+      ...group,
+      stateAgeMs: Date.parse(report?.at ?? '') - Date.parse(group.since),
+    })),
+  );
   const unheld = new Set(groups.map(({ routerId }) => routerId));
   for (const { routerId, isCarried } of groups) if (isCarried) unheld.delete(routerId);
   // A director whose agent is silent may still hold the addresses.
-  const state = directors.some(({ report }) => report === null) ? 'unknown' : 'down';
-  return [...unheld].map((routerId) => ({
-    state,
-    reason: `No director reports that it holds the virtual IPs with the VRRP router ID ${routerId}.`,
-  }));
+  const isAnySilent = directors.some(({ report }) => report === null);
+  return [...unheld].map((routerId): Condition => {
+    const addresses = `the virtual IPs with the VRRP router ID ${routerId}`;
+    // The director that gives them up can report that before the next one reports that it has them.
+    const isMoving = groups.some((group) => group.routerId === routerId && group.stateAgeMs < HANDOVER_STEP_MS);
+    if (isMoving && !isAnySilent) return { state: 'degraded', reason: `The directors are handing over ${addresses}.` };
+    return { state: isAnySilent ? 'unknown' : 'down', reason: `No director reports that it holds ${addresses}.` };
+  });
 }
