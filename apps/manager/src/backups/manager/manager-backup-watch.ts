@@ -10,6 +10,8 @@ import { isManagerBackupDue, judgeManagerBackup } from './manager-backup-state.j
 import { ManagerBackups } from './manager-backups.js';
 
 const INTERVAL_MS = 10_000;
+/** A manager that has just started or taken over needs the CPU for the requests and the nodes that have waited. */
+const FIRST_AFTER_MS = 60_000;
 
 const toAlarm = ({ detail, at }: BackupStatus): NewAlarm => ({
   code: 'manager-backup',
@@ -32,7 +34,7 @@ export class ManagerBackupWatch extends BackgroundLoop {
     private readonly alarms: AlarmsService,
     private readonly transactor: Transactor,
   ) {
-    super(INTERVAL_MS);
+    super(INTERVAL_MS, FIRST_AFTER_MS);
   }
 
   async work(): Promise<void> {
