@@ -98,6 +98,11 @@ export class Experiment {
     return result;
   }
 
+  /** Does not judge what `health` has said before this time. */
+  judgeHealthFrom(ms: number): void {
+    this.judgedUntilMs = Math.max(this.judgedUntilMs, ms);
+  }
+
   summarize(): string {
     const counts = CLIENT_KINDS.map((kind) => `${kind} ${this.clients.listAcknowledged(kind).length}`);
     const { textsInDoubt, doubledMails } = this.audit;
