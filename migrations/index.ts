@@ -121,6 +121,7 @@ import { AbandonedDestination1800090002000 } from './1800090002000-abandoned-des
 import { MovedMailDomains1800090003000 } from './1800090003000-moved-mail-domains.js';
 import { OperationNotes1800095000000 } from './1800095000000-operation-notes.js';
 import { UpgradePackages1800100000000 } from './1800100000000-upgrade-packages.js';
+import { RevisionStages1800110000000 } from './1800110000000-revision-stages.js';
 
 /** Every change of the schema in order; a released one is never edited. */
 export const MIGRATIONS = [
@@ -247,4 +248,5 @@ export const MIGRATIONS = [
   MovedMailDomains1800090003000,
   OperationNotes1800095000000,
   UpgradePackages1800100000000,
+  RevisionStages1800110000000,
 ];

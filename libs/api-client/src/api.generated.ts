@@ -3756,7 +3756,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Lists the configuration revisions, newest first. */
+        /** Lists the configuration revisions, newest first. An action that ran in stages is listed once. */
         get: operations["revisions.list"];
         put?: never;
         post?: never;
@@ -3826,7 +3826,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Undoes one revision. Fails if a newer revision changed the same objects. */
+        /** Undoes one revision, with all stages of its action. Fails if the same objects have changed since. */
         post: operations["revisions.undo"];
         delete?: never;
         options?: never;
@@ -6448,8 +6448,8 @@ export interface components {
             code?: string;
             /**
              * @description If true, the session is stored in a cookie that scripts cannot read, and `token` in the response is null. This is
-             *     meant for browsers.
-             * @default false
+             *     meant for browsers. The default is false.
+             * @example false
              */
             cookie?: boolean;
         };
@@ -6460,8 +6460,8 @@ export interface components {
              */
             secret: string;
             /**
-             * @description If true, the session is stored in a cookie, as for a login with a password.
-             * @default false
+             * @description If true, the session is stored in a cookie, as for a login with a password. The default is false.
+             * @example false
              */
             cookie?: boolean;
         };
@@ -6551,7 +6551,7 @@ export interface components {
         };
         UserSpec: {
             /**
-             * @default
+             * @description The default is "".
              * @example Ada Lovelace
              */
             displayName?: string;
@@ -6566,8 +6566,8 @@ export interface components {
              */
             role: components["schemas"]["UserRole"];
             /**
-             * @description A disabled user cannot log in, and their tokens do not work.
-             * @default true
+             * @description A disabled user cannot log in, and their tokens do not work. The default is true.
+             * @example true
              */
             enabled?: boolean;
             /**
@@ -6757,8 +6757,8 @@ export interface components {
              */
             scopes?: components["schemas"]["Scope"][];
             /**
-             * @description Gives the token every scope that its user has at the time of a request, including scopes that later releases add.
-             * @default false
+             * @description Gives the token every scope that its user has at the time of a request, including scopes that later releases add. The default is false.
+             * @example false
              */
             allScopes?: boolean;
             /**
@@ -6769,8 +6769,7 @@ export interface components {
              */
             expiresAt: string;
             /**
-             * @description The networks or addresses from which the token may be used. Empty allows any address, or, if another token creates this one, the same networks as that token.
-             * @default []
+             * @description The networks or addresses from which the token may be used. Empty allows any address, or, if another token creates this one, the same networks as that token. The default is [].
              * @example [
              *       "10.0.0.0/8",
              *       "2001:db8::/32"
@@ -6995,7 +6994,7 @@ export interface components {
         /** @enum {string} */
         UserSource: "ldap" | "oidc";
         TestUserSources: {
-            /** @default ldap */
+            /** @description The default is "ldap". */
             source?: components["schemas"]["UserSource"];
             /** @description Settings to test instead of the stored ones. Omitted fields keep their stored values. */
             spec?: components["schemas"]["UserSourcesSpecPatch"];
@@ -7445,13 +7444,13 @@ export interface components {
         };
         AddressSpec: {
             /**
-             * @description Behind 1:1 NAT: the IPv4 address at which the internet reaches this one. Zones and clients get it instead.
-             * @default null
+             * @description Behind 1:1 NAT: the IPv4 address at which the internet reaches this one. Zones and clients get it instead. The default is null.
+             * @example null
              */
             publicAddress?: string | null;
             /**
-             * @description For an IPv6 address: one of the cluster's IPv4 addresses. A site at either address is served at both.
-             * @default null
+             * @description For an IPv6 address: one of the cluster's IPv4 addresses. A site at either address is served at both. The default is null.
+             * @example null
              */
             pairedWith?: string | null;
             /**
@@ -7465,13 +7464,13 @@ export interface components {
              */
             prefixLength?: number;
             /**
-             * @default
+             * @description The default is "".
              * @example Shop
              */
             description?: string;
             /**
-             * @description The director that holds the address while that director is healthy. Null means the first eligible director.
-             * @default null
+             * @description The director that holds the address while that director is healthy. Null means the first eligible director. The default is null.
+             * @example null
              */
             preferredDirectorId?: string | null;
             /** @description The node that already has this address as its own. Such a node address never moves to another node. */
@@ -7489,18 +7488,18 @@ export interface components {
         AddressSpecPatch: {
             /**
              * @description Behind 1:1 NAT: the IPv4 address at which the internet reaches this one. Zones and clients get it instead.
-             * @default null
+             * @example null
              */
             publicAddress?: string | null;
             /**
              * @description For an IPv6 address: one of the cluster's IPv4 addresses. A site at either address is served at both.
-             * @default null
+             * @example null
              */
             pairedWith?: string | null;
             prefixLength?: number;
             /**
              * @description The director that holds the address while that director is healthy. Null means the first eligible director.
-             * @default null
+             * @example null
              */
             preferredDirectorId?: string | null;
             /** @description For a node address: the node that has it now, such as the replacement of a removed node. */
@@ -7624,16 +7623,15 @@ export interface components {
         PersistenceEngine: "sip";
         PersistenceSpec: {
             /**
-             * @description How many seconds a client stays on its server after its last connection. 0 disables persistence.
-             * @default 300
+             * @description How many seconds a client stays on its server after its last connection. 0 disables persistence. The default is 300.
+             * @example 300
              */
             timeoutSeconds?: number;
             /** @description Groups clients by this many leading bits of their address. The default, 32 or 128, tracks each address separately. */
-            prefixLength?: number;
+            prefixLength?: number | null;
             /**
              * @description Identifies clients by packet content. `sip` uses the Call-ID and works only with UDP. Null uses the client's
-             *     address.
-             * @default null
+             *     address. The default is null.
              */
             engine?: components["schemas"]["PersistenceEngine"] | null;
         };
@@ -7650,23 +7648,19 @@ export interface components {
         VirtualServiceSpecPatch: {
             /**
              * @description The algorithm that picks a server. The directors' kernels must support it. With director failover, new services
-             *     default to mh.
-             * @default wlc
+             *     default to mh. The default is "wlc".
              */
             scheduler?: components["schemas"]["Scheduler"];
             /**
-             * @description The scheduler flags. Only the schedulers sh and mh accept flags.
-             * @default []
+             * @description The scheduler flags. Only the schedulers sh and mh accept flags. The default is [].
+             * @example []
              */
             schedulerFlags?: components["schemas"]["SchedulerFlag"][];
-            /**
-             * @description Keeps a client on the same server for a time. Null disables persistence.
-             * @default null
-             */
+            /** @description Keeps a client on the same server for a time. Null disables persistence. The default is null. */
             persistence?: components["schemas"]["PersistenceSpec"] | null;
             /**
-             * @description Schedules each packet separately. Applies only to UDP.
-             * @default false
+             * @description Schedules each packet separately. Applies only to UDP. The default is false.
+             * @example false
              */
             onePacket?: boolean;
             /**
@@ -7681,8 +7675,7 @@ export interface components {
             pool?: components["schemas"]["PoolPolicySpec"];
             /**
              * @description The policy from which the service inherits the settings that it does not define itself. Null means the default
-             *     policy. Changing the policy clears the overrides.
-             * @default null
+             *     policy. Changing the policy clears the overrides. The default is null.
              * @example web
              */
             policy?: string | null;
@@ -7692,13 +7685,13 @@ export interface components {
              */
             overrides?: components["schemas"]["PolicyField"][];
             /**
-             * @description The directors that balance the service. Null means all directors.
-             * @default null
+             * @description The directors that balance the service. Null means all directors. The default is null.
+             * @example null
              */
             directorIds?: string[] | null;
             /**
-             * @description False removes the service from the IPVS tables of all directors.
-             * @default true
+             * @description False removes the service from the IPVS tables of all directors. The default is true.
+             * @example true
              */
             enabled?: boolean;
             kind?: components["schemas"]["ServiceKind"];
@@ -7778,14 +7771,11 @@ export interface components {
             /** @description The tunnel type. The directors' kernels must support it. */
             type: components["schemas"]["TunnelType"];
             /**
-             * @description The UDP port, required for a gue tunnel. It must be 0 for other types.
-             * @default 0
+             * @description The UDP port, required for a gue tunnel. It must be 0 for other types. The default is 0.
+             * @example 0
              */
             port?: number;
-            /**
-             * @description `checksum` and `none` for gue and gre, `remote` (remote checksum offload) for gue only; ipip has none.
-             * @default none
-             */
+            /** @description `checksum` and `none` for gue and gre, `remote` (remote checksum offload) for gue only; ipip has none. The default is "none". */
             checksum?: components["schemas"]["TunnelChecksum"];
         };
         /**
@@ -7807,41 +7797,31 @@ export interface components {
          */
         CheckPath: "real-server" | "virtual-service";
         RealServerSpec: {
-            /**
-             * @description With direct-routing and tunneling the port must be the service's; only masquerading may differ.
-             * @default direct-routing
-             */
+            /** @description With direct-routing and tunneling the port must be the service's; only masquerading may differ. The default is "direct-routing". */
             forwardingMethod?: components["schemas"]["ForwardingMethod"];
-            /**
-             * @description Applies only to tunneling. Null means plain ipip.
-             * @default null
-             */
+            /** @description Applies only to tunneling. Null means plain ipip. The default is null. */
             tunnel?: components["schemas"]["TunnelSpec"] | null;
             /**
-             * @description The server's relative share of traffic. With 0 it gets no new connections, but existing connections continue.
-             * @default 1
+             * @description The server's relative share of traffic. With 0 it gets no new connections, but existing connections continue. The default is 1.
+             * @example 1
              */
             weight?: number;
             /**
-             * @description Above this number of connections, the server gets no new ones. 0 means no limit.
-             * @default 0
+             * @description Above this number of connections, the server gets no new ones. 0 means no limit. The default is 0.
+             * @example 0
              */
             upperThreshold?: number;
             /**
              * @description Below this number of connections, a full server gets new ones again. 0 means three quarters of the upper threshold
-             *     (ipvsadm(8)).
-             * @default 0
+             *     (ipvsadm(8)). The default is 0.
+             * @example 0
              */
             lowerThreshold?: number;
-            /**
-             * @description `drain`: weight 0, and existing connections continue. `disabled`: the server is removed from the IPVS table.
-             * @default enabled
-             */
+            /** @description `drain`: weight 0, and existing connections continue. `disabled`: the server is removed from the IPVS table. The default is "enabled". */
             adminState?: components["schemas"]["AdminState"];
             /**
              * @description `graceful`: no new clients, but persistent clients stay. `firm`: persistent clients move too. `immediate`:
-             *     connections end at once.
-             * @default graceful
+             *     connections end at once. The default is "graceful".
              */
             drainMode?: components["schemas"]["DrainMode"];
             /**
@@ -7875,23 +7855,19 @@ export interface components {
         VirtualServiceSettings: {
             /**
              * @description The algorithm that picks a server. The directors' kernels must support it. With director failover, new services
-             *     default to mh.
-             * @default wlc
+             *     default to mh. The default is "wlc".
              */
             scheduler?: components["schemas"]["Scheduler"];
             /**
-             * @description The scheduler flags. Only the schedulers sh and mh accept flags.
-             * @default []
+             * @description The scheduler flags. Only the schedulers sh and mh accept flags. The default is [].
+             * @example []
              */
             schedulerFlags?: components["schemas"]["SchedulerFlag"][];
-            /**
-             * @description Keeps a client on the same server for a time. Null disables persistence.
-             * @default null
-             */
+            /** @description Keeps a client on the same server for a time. Null disables persistence. The default is null. */
             persistence?: components["schemas"]["PersistenceSpec"] | null;
             /**
-             * @description Schedules each packet separately. Applies only to UDP.
-             * @default false
+             * @description Schedules each packet separately. Applies only to UDP. The default is false.
+             * @example false
              */
             onePacket?: boolean;
             /**
@@ -7906,8 +7882,7 @@ export interface components {
             pool?: components["schemas"]["PoolPolicySpec"];
             /**
              * @description The policy from which the service inherits the settings that it does not define itself. Null means the default
-             *     policy. Changing the policy clears the overrides.
-             * @default null
+             *     policy. Changing the policy clears the overrides. The default is null.
              * @example web
              */
             policy?: string | null;
@@ -7917,13 +7892,13 @@ export interface components {
              */
             overrides?: components["schemas"]["PolicyField"][];
             /**
-             * @description The directors that balance the service. Null means all directors.
-             * @default null
+             * @description The directors that balance the service. Null means all directors. The default is null.
+             * @example null
              */
             directorIds?: string[] | null;
             /**
-             * @description False removes the service from the IPVS tables of all directors.
-             * @default true
+             * @description False removes the service from the IPVS tables of all directors. The default is true.
+             * @example true
              */
             enabled?: boolean;
         };
@@ -7949,11 +7924,14 @@ export interface components {
             /** @description The last port of a range. A range can have at most 64 ports. */
             toPort?: number;
             /**
-             * @description If true, the address is added as a virtual IP if it is not one yet.
-             * @default false
+             * @description If true, the address is added as a virtual IP if it is not one yet. The default is false.
+             * @example false
              */
             createAddress?: boolean;
-            /** @default [] */
+            /**
+             * @description The default is [].
+             * @example []
+             */
             realServers?: components["schemas"]["CreateRealServer"][];
             /** @description Settings for all created services, in addition to those of the template. */
             spec?: components["schemas"]["VirtualServiceSettings"];
@@ -8234,23 +8212,19 @@ export interface components {
         VirtualServiceSpec: {
             /**
              * @description The algorithm that picks a server. The directors' kernels must support it. With director failover, new services
-             *     default to mh.
-             * @default wlc
+             *     default to mh. The default is "wlc".
              */
             scheduler?: components["schemas"]["Scheduler"];
             /**
-             * @description The scheduler flags. Only the schedulers sh and mh accept flags.
-             * @default []
+             * @description The scheduler flags. Only the schedulers sh and mh accept flags. The default is [].
+             * @example []
              */
             schedulerFlags?: components["schemas"]["SchedulerFlag"][];
-            /**
-             * @description Keeps a client on the same server for a time. Null disables persistence.
-             * @default null
-             */
+            /** @description Keeps a client on the same server for a time. Null disables persistence. The default is null. */
             persistence?: components["schemas"]["PersistenceSpec"] | null;
             /**
-             * @description Schedules each packet separately. Applies only to UDP.
-             * @default false
+             * @description Schedules each packet separately. Applies only to UDP. The default is false.
+             * @example false
              */
             onePacket?: boolean;
             /**
@@ -8265,8 +8239,7 @@ export interface components {
             pool?: components["schemas"]["PoolPolicySpec"];
             /**
              * @description The policy from which the service inherits the settings that it does not define itself. Null means the default
-             *     policy. Changing the policy clears the overrides.
-             * @default null
+             *     policy. Changing the policy clears the overrides. The default is null.
              * @example web
              */
             policy?: string | null;
@@ -8276,20 +8249,19 @@ export interface components {
              */
             overrides?: components["schemas"]["PolicyField"][];
             /**
-             * @description The directors that balance the service. Null means all directors.
-             * @default null
+             * @description The directors that balance the service. Null means all directors. The default is null.
+             * @example null
              */
             directorIds?: string[] | null;
             /**
-             * @description False removes the service from the IPVS tables of all directors.
-             * @default true
+             * @description False removes the service from the IPVS tables of all directors. The default is true.
+             * @example true
              */
             enabled?: boolean;
             /**
              * @description How the service is identified. An `address` service has a protocol, an address and a port. A `firewall-mark`
              *     service has an IP family and a mark. A `ports` service combines several ports or addresses; that kind is the
-             *     default if the field `ports` is given.
-             * @default address
+             *     default if the field `ports` is given. The default is "address".
              */
             kind?: components["schemas"]["ServiceKind"];
             /** @example tcp */
@@ -8336,11 +8308,14 @@ export interface components {
              */
             tags?: string[];
             /**
-             * @description If true, the address is added as a virtual IP if it is not one yet.
-             * @default false
+             * @description If true, the address is added as a virtual IP if it is not one yet. The default is false.
+             * @example false
              */
             createAddress?: boolean;
-            /** @default [] */
+            /**
+             * @description The default is [].
+             * @example []
+             */
             realServers?: components["schemas"]["CreateRealServer"][];
             spec: components["schemas"]["VirtualServiceSpec"];
         };
@@ -8353,41 +8328,31 @@ export interface components {
             realServers: components["schemas"]["CreateRealServer"][];
         };
         RealServerSettings: {
-            /**
-             * @description With direct-routing and tunneling the port must be the service's; only masquerading may differ.
-             * @default direct-routing
-             */
+            /** @description With direct-routing and tunneling the port must be the service's; only masquerading may differ. */
             forwardingMethod?: components["schemas"]["ForwardingMethod"];
-            /**
-             * @description Applies only to tunneling. Null means plain ipip.
-             * @default null
-             */
+            /** @description Applies only to tunneling. Null means plain ipip. */
             tunnel?: components["schemas"]["TunnelSpec"] | null;
             /**
              * @description The server's relative share of traffic. With 0 it gets no new connections, but existing connections continue.
-             * @default 1
+             * @example 1
              */
             weight?: number;
             /**
              * @description Above this number of connections, the server gets no new ones. 0 means no limit.
-             * @default 0
+             * @example 0
              */
             upperThreshold?: number;
             /**
              * @description Below this number of connections, a full server gets new ones again. 0 means three quarters of the upper threshold
              *     (ipvsadm(8)).
-             * @default 0
+             * @example 0
              */
             lowerThreshold?: number;
-            /**
-             * @description `drain`: weight 0, and existing connections continue. `disabled`: the server is removed from the IPVS table.
-             * @default enabled
-             */
+            /** @description `drain`: weight 0, and existing connections continue. `disabled`: the server is removed from the IPVS table. */
             adminState?: components["schemas"]["AdminState"];
             /**
              * @description `graceful`: no new clients, but persistent clients stay. `firm`: persistent clients move too. `immediate`:
              *     connections end at once.
-             * @default graceful
              */
             drainMode?: components["schemas"]["DrainMode"];
             /**
@@ -8920,12 +8885,12 @@ export interface components {
             updatedAt: string;
         };
         StoreSpecPatch: {
-            /**
-             * @description `machine`: a node of the cluster hosts the store. `external`: an external NFS server exports it.
-             * @default machine
-             */
+            /** @description `machine`: a node of the cluster hosts the store. `external`: an external NFS server exports it. The default is "machine". */
             kind?: components["schemas"]["StoreKind"];
-            /** @default  */
+            /**
+             * @description The default is "".
+             * @example
+             */
             description?: string;
             /** @description The node that hosts the store. It needs the role storage or manager. */
             nodeId?: string | null;
@@ -9064,13 +9029,13 @@ export interface components {
              */
             store: string;
             /**
-             * @description How many days the copy on the old store is kept, which makes moving back quick. 0 deletes it immediately.
-             * @default 7
+             * @description How many days the copy on the old store is kept, which makes moving back quick. 0 deletes it immediately. The default is 7.
+             * @example 7
              */
             keepDays?: number;
             /**
-             * @description The longest allowed pause. A pause that would take longer is aborted and retried later.
-             * @default 30
+             * @description The longest allowed pause. A pause that would take longer is aborted and retried later. The default is 30.
+             * @example 30
              */
             maxPauseSeconds?: number;
             /**
@@ -9086,13 +9051,13 @@ export interface components {
              */
             store: string;
             /**
-             * @description How many days the copy on the old store is kept, which makes moving back quick. 0 deletes it immediately.
-             * @default 7
+             * @description How many days the copy on the old store is kept, which makes moving back quick. 0 deletes it immediately. The default is 7.
+             * @example 7
              */
             keepDays?: number;
             /**
-             * @description The longest allowed pause. A pause that would take longer is aborted and retried later.
-             * @default 30
+             * @description The longest allowed pause. A pause that would take longer is aborted and retried later. The default is 30.
+             * @example 30
              */
             maxPauseSeconds?: number;
             /**
@@ -9115,13 +9080,13 @@ export interface components {
              */
             store: string;
             /**
-             * @description How many days the copy on the old store is kept, which makes moving back quick. 0 deletes it immediately.
-             * @default 7
+             * @description How many days the copy on the old store is kept, which makes moving back quick. 0 deletes it immediately. The default is 7.
+             * @example 7
              */
             keepDays?: number;
             /**
-             * @description The longest allowed pause. A pause that would take longer is aborted and retried later.
-             * @default 30
+             * @description The longest allowed pause. A pause that would take longer is aborted and retried later. The default is 30.
+             * @example 30
              */
             maxPauseSeconds?: number;
         };
@@ -9160,38 +9125,38 @@ export interface components {
         };
         SiteLimitsSpec: {
             /**
-             * @description The memory of PHP and cron jobs together. Above it, the kernel kills the site's largest process.
-             * @default 2048
+             * @description The memory of PHP and cron jobs together. Above it, the kernel kills the site's largest process. The default is 2048.
+             * @example 2048
              */
             memoryMegabytes?: number;
             /**
-             * @description 100 is one core. With 0, the site has no limit, and busy sites get equal shares.
-             * @default 0
+             * @description 100 is one core. With 0, the site has no limit, and busy sites get equal shares. The default is 0.
+             * @example 0
              */
             cpuPercent?: number;
             /**
-             * @description Processes and threads.
-             * @default 256
+             * @description Processes and threads. The default is 256.
+             * @example 256
              */
             processes?: number;
             /**
-             * @description How many PHP requests run at once. Further requests wait.
-             * @default 16
+             * @description How many PHP requests run at once. Further requests wait. The default is 16.
+             * @example 16
              */
             phpWorkers?: number;
             /**
-             * @description How many recipients the site may send mail to. With 0, it cannot send mail.
-             * @default 100
+             * @description How many recipients the site may send mail to. With 0, it cannot send mail. The default is 100.
+             * @example 100
              */
             mailsPerHour?: number;
             /**
-             * @description The owner may add databases until their quotas, including those of removed ones, add up to this. 0 means no limit.
-             * @default 5120
+             * @description The owner may add databases until their quotas, including those of removed ones, add up to this. 0 means no limit. The default is 5120.
+             * @example 5120
              */
             databaseMegabytes?: number;
             /**
-             * @description Simultaneous connections from all nodes. The site's database users get equal shares, each at most half.
-             * @default 200
+             * @description Simultaneous connections from all nodes. The site's database users get equal shares, each at most half. The default is 200.
+             * @example 200
              */
             databaseConnections?: number;
         };
@@ -9566,73 +9531,70 @@ export interface components {
              */
             key?: string | null;
             /**
-             * @description If true, HTTP requests are redirected to HTTPS.
-             * @default false
+             * @description If true, HTTP requests are redirected to HTTPS. The default is false.
+             * @example false
              */
             redirect?: boolean;
         };
         SiteSpec: {
             /**
-             * @description A free-text description.
-             * @default
+             * @description A free-text description. The default is "".
              * @example Web shop
              */
             description?: string;
             /**
-             * @description The most files and directories that the site may have. 0 means no limit. Changing it needs a role with sites:write.
-             * @default 0
+             * @description The most files and directories that the site may have. 0 means no limit. Changing it needs a role with sites:write. The default is 0.
+             * @example 0
              */
             quotaFiles?: number;
             /**
-             * @description If true, the keys of the site's upload accounts open a shell by SSH, and users with a grant on the site can run commands. Changing it needs a role with sites:write.
-             * @default false
+             * @description If true, the keys of the site's upload accounts open a shell by SSH, and users with a grant on the site can run commands. Changing it needs a role with sites:write. The default is false.
+             * @example false
              */
             allowsShell?: boolean;
             /**
-             * @description Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also redirects HTTP to HTTPS for the names that have one.
-             * @default enabled
+             * @description Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also redirects HTTP to HTTPS for the names that have one. The default is "enabled".
+             * @example enabled
              * @enum {string}
              */
             automaticHttps?: "enabled" | "redirect" | "disabled";
             /**
-             * @description The directory below `html` that is served. Empty for `html` itself.
-             * @default
+             * @description The directory below `html` that is served. Empty for `html` itself. The default is "".
              * @example public
              */
             documentRoot?: string;
             /**
-             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
-             * @default false
+             * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files. The default is false.
+             * @example false
              */
             usesApache?: boolean;
             /**
-             * @description If true, the app servers cache the pages that the application allows them to cache. The cache is not used while `usesApache` is true.
-             * @default false
+             * @description If true, the app servers cache the pages that the application allows them to cache. The cache is not used while `usesApache` is true. The default is false.
+             * @example false
              */
             usesPageCache?: boolean;
             /**
-             * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always replaced by renaming a new file over the old file, as rsync does.
-             * @default false
+             * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always replaced by renaming a new file over the old file, as rsync does. The default is false.
+             * @example false
              */
             keepsFilesOpen?: boolean;
             /**
-             * @description Whether PHP files are run.
-             * @default true
+             * @description Whether PHP files are run. The default is true.
+             * @example true
              */
             php?: boolean;
             /**
-             * @description If true, PHP remembers where the symbolic links in a script's path lead, which is much faster on NFS. After a link below the document root has changed, PHP must then be restarted. False for sites from before release 0.4.
-             * @default true
+             * @description If true, PHP remembers where the symbolic links in a script's path lead, which is much faster on NFS. After a link below the document root has changed, PHP must then be restarted. False for sites from before release 0.4. The default is true.
+             * @example true
              */
             cachesLinks?: boolean;
             /**
-             * @description If true, the site's connections to port 25 are not redirected to the cluster's mail, so its mail limit and the rules for senders do not apply to them. Changing it needs a role with sites:write.
-             * @default false
+             * @description If true, the site's connections to port 25 are not redirected to the cluster's mail, so its mail limit and the rules for senders do not apply to them. Changing it needs a role with sites:write. The default is false.
+             * @example false
              */
             allowsDirectSmtp?: boolean;
             /**
-             * @description The name of the account that owns the site, or null for none. A customer's new site joins the customer's account.
-             * @default null
+             * @description The name of the account that owns the site, or null for none. A customer's new site joins the customer's account. The default is null.
              * @example null
              */
             account?: string | null;
@@ -9643,8 +9605,7 @@ export interface components {
             store?: string;
             /**
              * Format: int64
-             * @description The disk quota. 0 means no limit. In an account with a disk limit, the default is a share of the free space.
-             * @default 0
+             * @description The disk quota. 0 means no limit. In an account with a disk limit, the default is a share of the free space. The default is 0.
              * @example 10737418240
              */
             quotaBytes?: number;
@@ -9653,14 +9614,11 @@ export interface components {
              * @example 192.0.2.80
              */
             virtualIp?: string;
-            /**
-             * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
-             * @default null
-             */
+            /** @description An uploaded TLS certificate, which takes precedence over `automaticHttps`. The default is null. */
             certificate?: components["schemas"]["SiteCertificateSpec"] | null;
             /**
-             * @description Visitors of a `suspended` site get a page that says it is suspended.
-             * @default active
+             * @description Visitors of a `suspended` site get a page that says it is suspended. The default is "active".
+             * @example active
              * @enum {string}
              */
             state?: "active" | "suspended";
@@ -9714,65 +9672,62 @@ export interface components {
         SiteSpecPatch: {
             /**
              * @description A free-text description.
-             * @default
              * @example Web shop
              */
             description?: string;
             /**
              * @description The most files and directories that the site may have. 0 means no limit. Changing it needs a role with sites:write.
-             * @default 0
+             * @example 0
              */
             quotaFiles?: number;
             /**
              * @description If true, the keys of the site's upload accounts open a shell by SSH, and users with a grant on the site can run commands. Changing it needs a role with sites:write.
-             * @default false
+             * @example false
              */
             allowsShell?: boolean;
             /**
              * @description Whether the site gets a certificate from the cluster's certificate authorities, if there are any. `redirect` also redirects HTTP to HTTPS for the names that have one.
-             * @default enabled
+             * @example enabled
              * @enum {string}
              */
             automaticHttps?: "enabled" | "redirect" | "disabled";
             /**
              * @description The directory below `html` that is served. Empty for `html` itself.
-             * @default
              * @example public
              */
             documentRoot?: string;
             /**
              * @description Serves the site with Apache behind nginx, which applies its `.htaccess` files.
-             * @default false
+             * @example false
              */
             usesApache?: boolean;
             /**
              * @description If true, the app servers cache the pages that the application allows them to cache. The cache is not used while `usesApache` is true.
-             * @default false
+             * @example false
              */
             usesPageCache?: boolean;
             /**
              * @description If true, nginx keeps the site's files open, which is faster. Enable this only if the site's files are always replaced by renaming a new file over the old file, as rsync does.
-             * @default false
+             * @example false
              */
             keepsFilesOpen?: boolean;
             /**
              * @description Whether PHP files are run.
-             * @default true
+             * @example true
              */
             php?: boolean;
             /**
              * @description If true, PHP remembers where the symbolic links in a script's path lead, which is much faster on NFS. After a link below the document root has changed, PHP must then be restarted. False for sites from before release 0.4.
-             * @default true
+             * @example true
              */
             cachesLinks?: boolean;
             /**
              * @description If true, the site's connections to port 25 are not redirected to the cluster's mail, so its mail limit and the rules for senders do not apply to them. Changing it needs a role with sites:write.
-             * @default false
+             * @example false
              */
             allowsDirectSmtp?: boolean;
             /**
              * @description The name of the account that owns the site, or null for none. A customer's new site joins the customer's account.
-             * @default null
              * @example null
              */
             account?: string | null;
@@ -9784,7 +9739,6 @@ export interface components {
             /**
              * Format: int64
              * @description The disk quota. 0 means no limit. In an account with a disk limit, the default is a share of the free space.
-             * @default 0
              * @example 10737418240
              */
             quotaBytes?: number;
@@ -9793,14 +9747,11 @@ export interface components {
              * @example 192.0.2.80
              */
             virtualIp?: string;
-            /**
-             * @description An uploaded TLS certificate, which takes precedence over `automaticHttps`.
-             * @default null
-             */
+            /** @description An uploaded TLS certificate, which takes precedence over `automaticHttps`. */
             certificate?: components["schemas"]["SiteCertificateSpec"] | null;
             /**
              * @description Visitors of a `suspended` site get a page that says it is suspended.
-             * @default active
+             * @example active
              * @enum {string}
              */
             state?: "active" | "suspended";
@@ -10108,8 +10059,8 @@ export interface components {
             source?: string;
             /**
              * @description If true, the request fails if an import of the source would be refused now, for example for lack of space. If the
-             *     source is too large to check in time, it fails with `command-timeout`.
-             * @default false
+             *     source is too large to check in time, it fails with `command-timeout`. The default is false.
+             * @example false
              */
             isStrict?: boolean;
         };
@@ -10317,13 +10268,13 @@ export interface components {
             directory?: string;
             /**
              * Format: base64
-             * @description The command's standard input in base64, up to 256 KiB. It is not recorded, so it is the place for secrets.
-             * @default
+             * @description The command's standard input in base64, up to 256 KiB. It is not recorded, so it is the place for secrets. The default is "".
+             * @example
              */
             stdin?: string;
             /**
-             * @description The command is killed after this time.
-             * @default 600
+             * @description The command is killed after this time. The default is 600.
+             * @example 600
              */
             timeoutSeconds?: number;
         };
@@ -10413,8 +10364,8 @@ export interface components {
             /** @example 644 */
             mode: string;
             /**
-             * @description Also changes the contents of directories. Directories then get `x` wherever the mode has `r`.
-             * @default false
+             * @description Also changes the contents of directories. Directories then get `x` wherever the mode has `r`. The default is false.
+             * @example false
              */
             isRecursive?: boolean;
         };
@@ -10447,8 +10398,8 @@ export interface components {
              */
             to: string;
             /**
-             * @description Without this, nothing is unpacked if one of the files exists.
-             * @default false
+             * @description Without this, nothing is unpacked if one of the files exists. The default is false.
+             * @example false
              */
             replacesFiles?: boolean;
             /** @description The encoding of the names in a ZIP archive. Without it, an archive with names that are not UTF-8 is refused. */
@@ -11341,8 +11292,8 @@ export interface components {
              */
             name?: string;
             /**
-             * @description If true, real servers that are in the kernel but not in the import may be removed, which ends their connections.
-             * @default false
+             * @description If true, real servers that are in the kernel but not in the import may be removed, which ends their connections. The default is false.
+             * @example false
              */
             acceptRemovals?: boolean;
         };
@@ -11477,8 +11428,8 @@ export interface components {
             /** @description The time between two scheduled copies of the directories. The default is 15. */
             syncMinutes?: number;
             /**
-             * @description The priority of the identity. If there are too few standbys, identities with lower numbers get a standby first.
-             * @default 100
+             * @description The priority of the identity. If there are too few standbys, identities with lower numbers get a standby first. The default is 100.
+             * @example 100
              */
             priority?: number;
             /**
@@ -11492,7 +11443,10 @@ export interface components {
             store?: string;
         };
         RedundancyGroupSpecPatch: {
-            /** @default  */
+            /**
+             * @description The default is "".
+             * @example
+             */
             description?: string;
             /**
              * @description The complete list of identities. A new group needs at least one identity. An identity keeps its writer role as long
@@ -11502,29 +11456,29 @@ export interface components {
             /** @description The standby nodes, in order of preference. Each holds one identity at a time. */
             standbyIds?: string[];
             /**
-             * @description Whether an identity returns to its regular automatically (failback).
-             * @default manual
+             * @description Whether an identity returns to its regular automatically (failback). The default is "manual".
+             * @example manual
              * @enum {string}
              */
             fallback?: "manual" | "automatic";
             /**
-             * @description How long the regular must be ready before an automatic fallback.
-             * @default 60
+             * @description How long the regular must be ready before an automatic fallback. The default is 60.
+             * @example 60
              */
             stableSeconds?: number;
             /**
-             * @description How long an identity keeps a standby before a more important identity may preempt it.
-             * @default 300
+             * @description How long an identity keeps a standby before a more important identity may preempt it. The default is 300.
+             * @example 300
              */
             minimumHoldSeconds?: number;
             /**
-             * @description If true, standbys run the services all the time, with the alias addresses blocked in the kernel.
-             * @default false
+             * @description If true, standbys run the services all the time, with the alias addresses blocked in the kernel. The default is false.
+             * @example false
              */
             isPreloaded?: boolean;
             /**
-             * @description If true and no standby is free, another regular takes over the identity in addition to its own.
-             * @default false
+             * @description If true and no standby is free, another regular takes over the identity in addition to its own. The default is false.
+             * @example false
              */
             spreadsOverSurvivors?: boolean;
         };
@@ -12177,7 +12131,10 @@ export interface components {
         FormerServerSpec: {
             /** @example old.hosting.example */
             host: string;
-            /** @default 22 */
+            /**
+             * @description The default is 22.
+             * @example 22
+             */
             port?: number;
             /**
              * @description The Linux user of the account.
@@ -12235,8 +12192,8 @@ export interface components {
         };
         StartAccountImport: {
             /**
-             * @description Must be true if the plan has `replacedSites`.
-             * @default false
+             * @description Must be true if the plan has `replacedSites`. The default is false.
+             * @example false
              */
             replacesData?: boolean;
         };
@@ -12271,7 +12228,10 @@ export interface components {
              */
             database: string;
             databasePassword: string;
-            /** @default admin */
+            /**
+             * @description The default is "admin".
+             * @example admin
+             */
             adminName?: string;
             /**
              * Format: email
@@ -12281,8 +12241,8 @@ export interface components {
             /** @example a long password */
             adminPassword: string;
             /**
-             * @description Becomes the site's `usesPageCache`, and stays so even if the installation fails.
-             * @default true
+             * @description Becomes the site's `usesPageCache`, and stays so even if the installation fails. The default is true.
+             * @example true
              */
             usesPageCache?: boolean;
             /** @description By default, the user with the name of the database. */
@@ -12719,7 +12679,8 @@ export interface components {
              */
             port?: number;
             /**
-             * @default tls
+             * @description The default is "tls".
+             * @example tls
              * @enum {string}
              */
             encryption?: "tls" | "starttls";
@@ -12742,13 +12703,13 @@ export interface components {
              */
             skippedFolders?: string[];
             /**
-             * @description If true, a mailbox that does not exist is added with the password from the list.
-             * @default false
+             * @description If true, a mailbox that does not exist is added with the password from the list. The default is false.
+             * @example false
              */
             addsMailboxes?: boolean;
             /**
-             * @description The layout of the mailboxes that are added.
-             * @default dots
+             * @description The layout of the mailboxes that are added. The default is "dots".
+             * @example dots
              * @enum {string}
              */
             layout?: "dots" | "slashes" | "cpanel";
@@ -13190,6 +13151,13 @@ export interface components {
             action: string;
             /** @description An `unconfirmed` revision is rolled back automatically unless it is confirmed in time. */
             state: components["schemas"]["RevisionState"];
+            /**
+             * @description If the action ran in stages, such as a drain and a deletion: its earlier revisions. An undo takes back all.
+             * @example [
+             *       41
+             *     ]
+             */
+            stages: number[];
             /** Format: date-time */
             createdAt: string;
             actor: components["schemas"]["ActorView"];
@@ -13223,6 +13191,13 @@ export interface components {
             action: string;
             /** @description An `unconfirmed` revision is rolled back automatically unless it is confirmed in time. */
             state: components["schemas"]["RevisionState"];
+            /**
+             * @description If the action ran in stages, such as a drain and a deletion: its earlier revisions. An undo takes back all.
+             * @example [
+             *       41
+             *     ]
+             */
+            stages: number[];
             objects: components["schemas"]["ConfigurationObjectView"][];
             /** Format: date-time */
             createdAt: string;
@@ -13260,6 +13235,13 @@ export interface components {
             to: number;
             objects: components["schemas"]["ComparedObjectView"][];
         };
+        EffectView: {
+            type: components["schemas"]["ConfigurationType"];
+            change: components["schemas"]["ObjectChange"];
+            /** @example Changes the plan small: Sites from 5 to 3. */
+            text: string;
+            id: string;
+        };
         RestoredView: {
             /** @description The revision that the configuration went back to. */
             revision: number;
@@ -13271,14 +13253,16 @@ export interface components {
             objects: string[];
             /** @description The objects that could not be restored because their node is no longer a member. */
             leftOut: string[];
+            /** @description What changes, in words. The objects that are deleted come first. */
+            effects: components["schemas"]["EffectView"][];
         };
         DrainSubjectSpec: {
             /** @description Drains a group of nodes, one batch after another. */
             nodeIds?: string[];
             /**
              * @description The number of nodes per batch. The next batch begins when the previous nodes are back in service and their slow
-             *     start is over.
-             * @default 1
+             *     start is over. The default is 1.
+             * @example 1
              */
             atOnce?: number;
             /** @description Drains every real server on this node. */
@@ -13352,34 +13336,29 @@ export interface components {
         StartDrain: {
             /**
              * @description `graceful`: weight 0, and persistent clients stay. `firm`: persistent clients move to other servers. `immediate`:
-             *     connections are cut.
-             * @default graceful
+             *     connections are cut. The default is "graceful".
              */
             mode?: components["schemas"]["DrainMode"];
             /** @description How many seconds the connections of one batch have to end. By default there is no deadline. */
             deadlineSeconds?: number;
             /**
              * @description What happens at the deadline. `stop`: the servers return to service. `force`: the mode becomes firm, then
-             *     immediate. `give-up`: the servers stay drained and an alarm is raised.
-             * @default give-up
+             *     immediate. `give-up`: the servers stay drained and an alarm is raised. The default is "give-up".
              */
             onDeadline?: components["schemas"]["OnDeadline"];
-            /**
-             * @description How long servers stay out of service once they are empty: until they are released, or for a number of seconds.
-             * @default until-released
-             */
+            /** @description How long servers stay out of service once they are empty: until they are released, or for a number of seconds. The default is "until-released". */
             hold?: "until-released" | {
                 seconds: number;
             };
             /**
-             * @description If true, the drain starts even if the remaining servers could not handle the connections.
-             * @default false
+             * @description If true, the drain starts even if the remaining servers could not handle the connections. The default is false.
+             * @example false
              */
             ignoreCapacity?: boolean;
             /**
              * @description If true, the real server, or the virtual service with all its servers, is deleted once it is empty. Requires the
-             *     scope services:write and cannot be combined with hold.
-             * @default false
+             *     scope services:write and cannot be combined with hold. The default is false.
+             * @example false
              */
             thenDelete?: boolean;
             subject: components["schemas"]["DrainSubjectSpec"];
@@ -13837,8 +13816,8 @@ export interface components {
             /** @description Defaults to the standard port for the kind of device. */
             port?: number;
             /**
-             * @description If false, any certificate is accepted, such as the factory certificate of a BMC.
-             * @default true
+             * @description If false, any certificate is accepted, such as the factory certificate of a BMC. The default is true.
+             * @example true
              */
             verifiesCertificate?: boolean;
             /** @description Required, except for `apc`. */
@@ -14376,25 +14355,21 @@ export interface components {
             policy: string;
         };
         PolicySpecPatch: {
-            /**
-             * @description The algorithm that picks a server. GET /schedulers explains each one.
-             * @default wlc
-             */
+            /** @description The algorithm that picks a server. GET /schedulers explains each one. The default is "wlc". */
             scheduler?: components["schemas"]["Scheduler"];
-            /** @default [] */
+            /**
+             * @description The default is [].
+             * @example []
+             */
             schedulerFlags?: components["schemas"]["SchedulerFlag"][];
             /**
              * @description Keeps a client on the same server for a time. Null or 0 seconds disables it. Without a prefix length, each client
-             *     address is tracked separately.
-             * @default null
+             *     address is tracked separately. The default is null.
              */
             persistence?: components["schemas"]["PersistenceSpec"] | null;
             health?: components["schemas"]["ServiceHealthSpec"] | null;
             pool?: components["schemas"]["PoolPolicySpec"] | null;
-            /**
-             * @description The default for servers that are added later. Existing servers keep their forwarding method.
-             * @default null
-             */
+            /** @description The default for servers that are added later. Existing servers keep their forwarding method. The default is null. */
             forwardingMethod?: components["schemas"]["ForwardingMethod"] | null;
             description?: string;
         };
@@ -15539,8 +15514,8 @@ export interface components {
              */
             tags?: string[];
             /**
-             * @description If true, the node is added even if its test has warnings.
-             * @default false
+             * @description If true, the node is added even if its test has warnings. The default is false.
+             * @example false
              */
             acceptWarnings?: boolean;
         };
@@ -15669,8 +15644,8 @@ export interface components {
              */
             change: components["schemas"]["NetworkChange"];
             /**
-             * @description The node rolls the change back unless it is confirmed within this time.
-             * @default 120
+             * @description The node rolls the change back unless it is confirmed within this time. The default is 120.
+             * @example 120
              */
             confirmWithinSeconds?: number;
         };
@@ -15790,8 +15765,8 @@ export interface components {
         };
         NewJoinToken: {
             /**
-             * @description How long the token is valid, at most one day.
-             * @default 30
+             * @description How long the token is valid, at most one day. The default is 30.
+             * @example 30
              */
             minutes?: number;
         };
@@ -16137,7 +16112,7 @@ export interface components {
             payload?: components["schemas"]["ServiceControl"];
         };
         /** @enum {string} */
-        AlarmCode: "backup-damage" | "backup-overdue" | "backup-unverified" | "backup-warning" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "backup-credentials" | "backup-passphrase" | "node-state" | "bond-degraded" | "overlay-link" | "router-check" | "address-immovable" | "address-provider" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "proxy-list" | "name-server" | "dns-secondary" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "site-php-version" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AlarmCode: "backup-damage" | "backup-overdue" | "backup-unverified" | "backup-warning" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "backup-credentials" | "backup-passphrase" | "node-state" | "node-clock" | "bond-degraded" | "overlay-link" | "router-check" | "address-immovable" | "address-provider" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "proxy-list" | "name-server" | "dns-secondary" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "site-php-version" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];
@@ -16631,21 +16606,24 @@ export interface components {
              */
             url: string;
             /**
-             * @description Send only events of these types. If empty, all types except configuration changes are sent.
-             * @default []
+             * @description Send only events of these types. If empty, all types except configuration changes are sent. The default is [].
+             * @example []
              */
             eventTypes?: components["schemas"]["EventType"][];
             /**
-             * @description Send only events with these severities. If empty, all severities are sent.
-             * @default []
+             * @description Send only events with these severities. If empty, all severities are sent. The default is [].
+             * @example []
              */
             severities?: components["schemas"]["EventSeverity"][];
             /**
-             * @description Send only events about the object with this id.
-             * @default null
+             * @description Send only events about the object with this id. The default is null.
+             * @example null
              */
             subjectId?: string | null;
-            /** @default true */
+            /**
+             * @description The default is true.
+             * @example true
+             */
             enabled?: boolean;
         };
         CreateWebhook: {
@@ -16668,20 +16646,20 @@ export interface components {
             url?: string;
             /**
              * @description Send only events of these types. If empty, all types except configuration changes are sent.
-             * @default []
+             * @example []
              */
             eventTypes?: components["schemas"]["EventType"][];
             /**
              * @description Send only events with these severities. If empty, all severities are sent.
-             * @default []
+             * @example []
              */
             severities?: components["schemas"]["EventSeverity"][];
             /**
              * @description Send only events about the object with this id.
-             * @default null
+             * @example null
              */
             subjectId?: string | null;
-            /** @default true */
+            /** @example true */
             enabled?: boolean;
         };
         PatchWebhook: {
@@ -16695,8 +16673,8 @@ export interface components {
         };
         RotateSecret: {
             /**
-             * @description Hours for which messages are also signed with the old secret. 0 revokes it immediately.
-             * @default 24
+             * @description Hours for which messages are also signed with the old secret. 0 revokes it immediately. The default is 24.
+             * @example 24
              */
             keepOldHours?: number;
         };
@@ -16828,7 +16806,7 @@ export interface components {
             host: string;
             /**
              * @description If omitted: 587 with `starttls`, 465 with `implicit`, and otherwise 25.
-             * @default 25
+             * @example 25
              */
             port?: number;
             /**
@@ -17200,13 +17178,19 @@ export interface components {
             key: string | null;
         };
         CheckTlsSpec: {
-            /** @default false */
+            /**
+             * @description The default is false.
+             * @example false
+             */
             verify?: boolean;
-            /** @default null */
+            /** @description The default is null. */
             ca?: string | null;
-            /** @default null */
+            /**
+             * @description The default is null.
+             * @example null
+             */
             serverName?: string | null;
-            /** @default null */
+            /** @description The default is null. */
             certificate?: string | null;
             /** @description Write-only. If omitted or null, the secret of the existing check with this name and kind is kept. An empty string removes it. */
             key?: string | null;
@@ -17481,12 +17465,12 @@ export interface components {
             dnssec?: boolean;
         };
         FailoverSpec: {
-            isEnabled?: boolean;
+            isEnabled?: boolean | null;
             routerId?: number | null;
             advertMilliseconds?: number | null;
             transport?: ("unicast" | "multicast") | null;
-            usesVirtualMac?: boolean;
-            checksRouter?: boolean;
+            usesVirtualMac?: boolean | null;
+            checksRouter?: boolean | null;
         };
         Firewall: {
             /** @description Whether the nodes drop incoming traffic that no rule accepts. */
@@ -18242,138 +18226,235 @@ export interface components {
         HealthCheckSpec: {
             /** @constant */
             kind: "tcp";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default none
+             * @description The default is "none".
+             * @example none
              * @enum {string}
              */
             security?: "none" | "implicit";
-            /** @default {} */
+            /** @description The default is {}. */
             tls?: components["schemas"]["CheckTlsSpec"];
-            /** @default null */
+            /** @description The default is null. */
             send?: string | null;
-            /** @default null */
+            /** @description The default is null. */
             expect?: string | null;
-            /** @default false */
+            /**
+             * @description The default is false.
+             * @example false
+             */
             inverse?: boolean;
         } | {
             /** @constant */
             kind: "udp";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
-            /** @default  */
+            /**
+             * @description The default is "".
+             * @example
+             */
             send?: string;
-            /** @default null */
+            /**
+             * @description The default is null.
+             * @example null
+             */
             requireReply?: boolean | null;
-            /** @default null */
+            /** @description The default is null. */
             expect?: string | null;
-            /** @default false */
+            /**
+             * @description The default is false.
+             * @example false
+             */
             inverse?: boolean;
         } | {
             /** @constant */
             kind: "icmp";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
         } | {
             /** @constant */
             kind: "http";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default GET
+             * @description The default is "GET".
+             * @example GET
              * @enum {string}
              */
             method?: "GET" | "HEAD" | "POST" | "PUT" | "OPTIONS";
-            /** @default / */
+            /**
+             * @description The default is "/".
+             * @example /
+             */
             target?: string;
-            /** @default null */
+            /** @description The default is null. */
             host?: string | null;
-            /** @default [] */
+            /**
+             * @description The default is [].
+             * @example []
+             */
             headers?: {
                 name: string;
                 value: string;
             }[];
-            /** @default null */
+            /** @description The default is null. */
             body?: string | null;
             /**
-             * @default [
+             * @description The default is [{"from":200,"to":399}].
+             * @example [
              *       {
              *         "from": 200,
              *         "to": 399
@@ -18385,52 +18466,82 @@ export interface components {
                 to: number;
             }[];
             redirects?: number;
-            /** @default null */
+            /** @description The default is null. */
             expect?: string | null;
-            /** @default false */
+            /**
+             * @description The default is false.
+             * @example false
+             */
             inverse?: boolean;
         } | {
             /** @constant */
             kind: "https";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default GET
+             * @description The default is "GET".
+             * @example GET
              * @enum {string}
              */
             method?: "GET" | "HEAD" | "POST" | "PUT" | "OPTIONS";
-            /** @default / */
+            /**
+             * @description The default is "/".
+             * @example /
+             */
             target?: string;
-            /** @default null */
+            /** @description The default is null. */
             host?: string | null;
-            /** @default [] */
+            /**
+             * @description The default is [].
+             * @example []
+             */
             headers?: {
                 name: string;
                 value: string;
             }[];
-            /** @default null */
+            /** @description The default is null. */
             body?: string | null;
             /**
-             * @default [
+             * @description The default is [{"from":200,"to":399}].
+             * @example [
              *       {
              *         "from": 200,
              *         "to": 399
@@ -18442,363 +18553,578 @@ export interface components {
                 to: number;
             }[];
             redirects?: number;
-            /** @default null */
+            /** @description The default is null. */
             expect?: string | null;
-            /** @default false */
+            /**
+             * @description The default is false.
+             * @example false
+             */
             inverse?: boolean;
-            /** @default {} */
+            /** @description The default is {}. */
             tls?: components["schemas"]["CheckTlsSpec"];
         } | {
             /** @constant */
             kind: "smtp";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default none
+             * @description The default is "none".
+             * @example none
              * @enum {string}
              */
             security?: "none" | "implicit" | "starttls";
-            /** @default {} */
+            /** @description The default is {}. */
             tls?: components["schemas"]["CheckTlsSpec"];
-            /** @default directorate.invalid */
+            /**
+             * @description The default is "directorate.invalid".
+             * @example directorate.invalid
+             */
             helloName?: string;
         } | {
             /** @constant */
             kind: "imap";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default none
+             * @description The default is "none".
+             * @example none
              * @enum {string}
              */
             security?: "none" | "implicit" | "starttls";
-            /** @default {} */
+            /** @description The default is {}. */
             tls?: components["schemas"]["CheckTlsSpec"];
-            /** @default null */
+            /** @description The default is null. */
             username?: string | null;
             /** @description Write-only. If omitted or null, the secret of the existing check with this name and kind is kept. An empty string removes it. */
             password?: string | null;
         } | {
             /** @constant */
             kind: "pop3";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default none
+             * @description The default is "none".
+             * @example none
              * @enum {string}
              */
             security?: "none" | "implicit" | "starttls";
-            /** @default {} */
+            /** @description The default is {}. */
             tls?: components["schemas"]["CheckTlsSpec"];
-            /** @default null */
+            /** @description The default is null. */
             username?: string | null;
             /** @description Write-only. If omitted or null, the secret of the existing check with this name and kind is kept. An empty string removes it. */
             password?: string | null;
         } | {
             /** @constant */
             kind: "ftp";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default none
+             * @description The default is "none".
+             * @example none
              * @enum {string}
              */
             security?: "none" | "implicit" | "starttls";
-            /** @default {} */
+            /** @description The default is {}. */
             tls?: components["schemas"]["CheckTlsSpec"];
-            /** @default null */
+            /** @description The default is null. */
             username?: string | null;
             /** @description Write-only. If omitted or null, the secret of the existing check with this name and kind is kept. An empty string removes it. */
             password?: string | null;
         } | {
             /** @constant */
             kind: "dns";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default udp
+             * @description The default is "udp".
+             * @example udp
              * @enum {string}
              */
             transport?: "udp" | "tcp";
-            /** @default . */
+            /**
+             * @description The default is ".".
+             * @example .
+             */
             queryName?: string;
             /**
-             * @default NS
+             * @description The default is "NS".
+             * @example NS
              * @enum {string}
              */
             queryType?: "A" | "AAAA" | "NS" | "MX" | "SOA" | "TXT" | "CNAME" | "SRV" | "PTR";
-            /** @default null */
+            /** @description The default is null. */
             expectRecord?: string | null;
         } | {
             /** @constant */
             kind: "ldap";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default none
+             * @description The default is "none".
+             * @example none
              * @enum {string}
              */
             security?: "none" | "implicit" | "starttls";
-            /** @default {} */
+            /** @description The default is {}. */
             tls?: components["schemas"]["CheckTlsSpec"];
-            /** @default null */
+            /** @description The default is null. */
             bindDn?: string | null;
             /** @description Write-only. If omitted or null, the secret of the existing check with this name and kind is kept. An empty string removes it. */
             password?: string | null;
-            /** @default  */
+            /**
+             * @description The default is "".
+             * @example
+             */
             baseDn?: string;
-            /** @default (objectClass=*) */
+            /**
+             * @description The default is "(objectClass=*)".
+             * @example (objectClass=*)
+             */
             filter?: string;
         } | {
             /** @constant */
             kind: "mysql";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default none
+             * @description The default is "none".
+             * @example none
              * @enum {string}
              */
             security?: "none" | "starttls";
-            /** @default {} */
+            /** @description The default is {}. */
             tls?: components["schemas"]["CheckTlsSpec"];
-            /** @default null */
+            /** @description The default is null. */
             username?: string | null;
             /** @description Write-only. If omitted or null, the secret of the existing check with this name and kind is kept. An empty string removes it. */
             password?: string | null;
-            /** @default null */
+            /** @description The default is null. */
             database?: string | null;
-            /** @default null */
+            /** @description The default is null. */
             query?: string | null;
         } | {
             /** @constant */
             kind: "postgresql";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default none
+             * @description The default is "none".
+             * @example none
              * @enum {string}
              */
             security?: "none" | "starttls";
-            /** @default {} */
+            /** @description The default is {}. */
             tls?: components["schemas"]["CheckTlsSpec"];
-            /** @default null */
+            /** @description The default is null. */
             username?: string | null;
             /** @description Write-only. If omitted or null, the secret of the existing check with this name and kind is kept. An empty string removes it. */
             password?: string | null;
-            /** @default null */
+            /** @description The default is null. */
             database?: string | null;
-            /** @default null */
+            /** @description The default is null. */
             query?: string | null;
         } | {
             /** @constant */
             kind: "redis";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default none
+             * @description The default is "none".
+             * @example none
              * @enum {string}
              */
             security?: "none" | "implicit";
-            /** @default {} */
+            /** @description The default is {}. */
             tls?: components["schemas"]["CheckTlsSpec"];
-            /** @default null */
+            /** @description The default is null. */
             username?: string | null;
             /** @description Write-only. If omitted or null, the secret of the existing check with this name and kind is kept. An empty string removes it. */
             password?: string | null;
-            /** @default null */
+            /** @description The default is null. */
             role?: ("master" | "slave") | null;
         } | {
             /** @constant */
             kind: "radius";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
@@ -18808,43 +19134,65 @@ export interface components {
             /** @description Write-only. If omitted or null, the secret of the existing check with this name and kind is kept. An empty string removes it. */
             password?: string | null;
             /**
-             * @default any
+             * @description The default is "any".
+             * @example any
              * @enum {string}
              */
             accept?: "accept" | "any";
         } | {
             /** @constant */
             kind: "sip";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default udp
+             * @description The default is "udp".
+             * @example udp
              * @enum {string}
              */
             transport?: "udp" | "tcp";
-            /** @default null */
+            /** @description The default is null. */
             uri?: string | null;
             /**
-             * @default [
+             * @description The default is [{"from":200,"to":299}].
+             * @example [
              *       {
              *         "from": 200,
              *         "to": 299
@@ -18858,94 +19206,161 @@ export interface components {
         } | {
             /** @constant */
             kind: "smpp";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             /**
-             * @default none
+             * @description The default is "none".
+             * @example none
              * @enum {string}
              */
             security?: "none" | "implicit";
-            /** @default {} */
+            /** @description The default is {}. */
             tls?: components["schemas"]["CheckTlsSpec"];
             systemId: string;
             /** @description Write-only. If omitted or null, the secret of the existing check with this name and kind is kept. An empty string removes it. */
             password?: string | null;
-            /** @default  */
+            /**
+             * @description The default is "".
+             * @example
+             */
             systemType?: string;
         } | {
             /** @constant */
             kind: "program";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             argv: string[];
-            /** @default nobody */
+            /**
+             * @description The default is "nobody".
+             * @example nobody
+             */
             user?: string;
         } | {
             /** @constant */
             kind: "file";
-            /** @default check */
+            /**
+             * @description The default is "check".
+             * @example check
+             */
             name?: string;
-            /** @default null */
+            /** @description The default is null. */
             port?: number | null;
-            /** @default 2000 */
+            /**
+             * @description The default is 2000.
+             * @example 2000
+             */
             intervalMs?: number;
-            /** @default 1000 */
+            /**
+             * @description The default is 1000.
+             * @example 1000
+             */
             timeoutMs?: number;
-            /** @default 2 */
+            /**
+             * @description The default is 2.
+             * @example 2
+             */
             rise?: number;
-            /** @default 3 */
+            /**
+             * @description The default is 3.
+             * @example 3
+             */
             fall?: number;
-            /** @default 10 */
+            /**
+             * @description The default is 10.
+             * @example 10
+             */
             jitterPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             sourceAddress?: (string) | null;
             /**
-             * @default real-server
+             * @description The default is "real-server".
+             * @example real-server
              * @enum {string}
              */
             path?: "real-server" | "virtual-service";
             file: string;
-            /** @default null */
+            /** @description The default is null. */
             expect?: string | null;
-            /** @default false */
+            /**
+             * @description The default is false.
+             * @example false
+             */
             inverse?: boolean;
         };
         IdentityHealth: {
@@ -18962,11 +19377,15 @@ export interface components {
             /** @description Each check needs a port. The kinds program, file and icmp are refused. */
             checks: components["schemas"]["HealthCheckSpec"][];
             /**
-             * @default all
+             * @description The default is "all".
+             * @example all
              * @enum {string}
              */
             combine?: "all" | "any";
-            /** @default 30000 */
+            /**
+             * @description The default is 30000.
+             * @example 30000
+             */
             warmUpMs?: number;
         };
         KernelSettingsSpec: {
@@ -19301,18 +19720,24 @@ export interface components {
             } | null;
         };
         PoolPolicySpec: {
-            /** @default null */
+            /** @description The default is null. */
             quorum?: {
                 weight: number;
-                /** @default 0 */
+                /**
+                 * @description The default is 0.
+                 * @example 0
+                 */
                 hysteresis?: number;
             } | null;
-            /** @default null */
+            /** @description The default is null. */
             watermarks?: {
                 lowPercent: number;
                 highPercent: number;
             } | null;
-            /** @default [] */
+            /**
+             * @description The default is [].
+             * @example []
+             */
             sorryServers?: {
                 /** @description Assigned by the manager. A sorry server with the same address and port keeps its id. */
                 id?: string | null;
@@ -19320,29 +19745,53 @@ export interface components {
                 port: number;
                 /** @enum {string} */
                 forwardingMethod: "direct-routing" | "masquerading" | "tunneling";
-                /** @default 1 */
+                /**
+                 * @description The default is 1.
+                 * @example 1
+                 */
                 weight?: number;
-                /** @default null */
+                /** @description The default is null. */
                 health?: components["schemas"]["ServiceHealthSpec"] | null;
             }[];
-            /** @default 1 */
+            /**
+             * @description The default is 1.
+             * @example 1
+             */
             panicPercent?: number;
-            /** @default null */
+            /** @description The default is null. */
             slowStart?: {
-                /** @default 30 */
+                /**
+                 * @description The default is 30.
+                 * @example 30
+                 */
                 seconds?: number;
-                /** @default 10 */
+                /**
+                 * @description The default is 10.
+                 * @example 10
+                 */
                 fromPercent?: number;
             } | null;
-            /** @default null */
+            /** @description The default is null. */
             feedback?: {
-                /** @default 25 */
+                /**
+                 * @description The default is 25.
+                 * @example 25
+                 */
                 minPercent?: number;
-                /** @default 150 */
+                /**
+                 * @description The default is 150.
+                 * @example 150
+                 */
                 maxPercent?: number;
-                /** @default 10 */
+                /**
+                 * @description The default is 10.
+                 * @example 10
+                 */
                 stepPercent?: number;
-                /** @default 5 */
+                /**
+                 * @description The default is 5.
+                 * @example 5
+                 */
                 intervalSeconds?: number;
             } | null;
         };
@@ -19458,34 +19907,55 @@ export interface components {
             } | null;
         };
         ServiceHealthSpec: {
-            /** @default [] */
+            /**
+             * @description The default is [].
+             * @example []
+             */
             checks?: components["schemas"]["HealthCheckSpec"][];
             /**
-             * @default all
+             * @description The default is "all".
+             * @example all
              * @enum {string}
              */
             combine?: "all" | "any";
             /**
-             * @default auto
+             * @description The default is "auto".
+             * @example auto
              * @enum {string}
              */
             onFailure?: "auto" | "quiesce" | "remove";
             /**
-             * @default first-result
+             * @description The default is "first-result".
+             * @example first-result
              * @enum {string}
              */
             initialState?: "first-result" | "up" | "down";
-            /** @default 0 */
+            /**
+             * @description The default is 0.
+             * @example 0
+             */
             warmUpMs?: number;
-            /** @default null */
+            /** @description The default is null. */
             passive?: {
-                /** @default 80 */
+                /**
+                 * @description The default is 80.
+                 * @example 80
+                 */
                 maxUnansweredPercent?: number;
-                /** @default 10 */
+                /**
+                 * @description The default is 10.
+                 * @example 10
+                 */
                 minConnections?: number;
-                /** @default 10 */
+                /**
+                 * @description The default is 10.
+                 * @example 10
+                 */
                 windowSeconds?: number;
-                /** @default 30 */
+                /**
+                 * @description The default is 30.
+                 * @example 30
+                 */
                 ejectSeconds?: number;
             } | null;
         };
@@ -19782,7 +20252,10 @@ export interface components {
             prefixes?: string[];
             links?: {
                 link: string;
-                /** @default 1 */
+                /**
+                 * @description The default is 1.
+                 * @example 1
+                 */
                 weight?: number;
             }[];
         };
@@ -19957,26 +20430,22 @@ export interface components {
             window?: number;
             /** @enum {string} */
             idForm?: "auto" | "text" | "decimal" | "hexadecimal";
-            /** @enum {string} */
-            longTextReceipts?: "each-part" | "one";
-            refusedStatuses?: number[];
+            longTextReceipts?: ("each-part" | "one") | null;
+            refusedStatuses?: number[] | null;
             sourceTon?: number | null;
             sourceNpi?: number | null;
             destinationTon?: number | null;
             destinationNpi?: number | null;
-            addressRange?: string;
-            /** @enum {string} */
-            alphabet?: "gsm" | "gsm-packed" | "latin1";
-            /** @enum {string} */
-            validity?: "relative" | "absolute" | "none";
-            /** @enum {string} */
-            longTexts?: "header" | "sar" | "payload";
-            serviceType?: string;
+            addressRange?: string | null;
+            alphabet?: ("gsm" | "gsm-packed" | "latin1") | null;
+            validity?: ("relative" | "absolute" | "none") | null;
+            longTexts?: ("header" | "sar" | "payload") | null;
+            serviceType?: string | null;
             parameters?: {
                 tag: number;
                 hex: string;
-            }[];
-            omitsClientParameters?: boolean;
+            }[] | null;
+            omitsClientParameters?: boolean | null;
         } | {
             /** @constant */
             kind: "http";
@@ -20007,11 +20476,11 @@ export interface components {
                 delivered?: string[];
                 failed?: string[];
                 expired?: string[];
-                errorField?: string;
-                replyFromField?: string;
-                replyToField?: string;
-                replyTextField?: string;
-                replyPartFields?: string[];
+                errorField?: string | null;
+                replyFromField?: string | null;
+                replyToField?: string | null;
+                replyTextField?: string | null;
+                replyPartFields?: string[] | null;
             } | null;
             /** @description The KEY in the receipt URL. It is never shown. Omit it or send null to keep the current key. */
             receiptKey?: string | null;
@@ -20019,11 +20488,7 @@ export interface components {
         } | {
             /** @constant */
             kind: "modem";
-            /**
-             * @description The program that controls the modems: the gateway itself (at, the default) or gammu-smsd (gammu).
-             * @enum {string}
-             */
-            driver?: "at" | "gammu";
+            driver?: ("at" | "gammu") | null;
             /** @description Maximum message parts that each SIM may send per day (UTC). Null means no limit. */
             partsPerSimDay?: number | null;
             devices?: {
@@ -20039,16 +20504,25 @@ export interface components {
         SyncDaemonsSpec: {
             /** @enum {string} */
             state: "master" | "backup";
-            /** @default 0 */
+            /**
+             * @description The default is 0.
+             * @example 0
+             */
             syncId?: number;
-            /** @default null */
+            /** @description The default is null. */
             maxLength?: number | null;
             interface: string;
-            /** @default null */
+            /** @description The default is null. */
             group?: (string) | null;
-            /** @default 8848 */
+            /**
+             * @description The default is 8848.
+             * @example 8848
+             */
             port?: number;
-            /** @default 1 */
+            /**
+             * @description The default is 1.
+             * @example 1
+             */
             ttl?: number;
         }[];
         TrustedProxy: {

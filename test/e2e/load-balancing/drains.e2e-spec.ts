@@ -1,4 +1,5 @@
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import type { Schemas } from '#libs/api-client';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import type { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
@@ -453,6 +454,15 @@ describe('a drain that ends with a deletion', () => {
       expect(items.find(({ action }) => action === 'virtual-service.delete')?.actor).toMatchObject({
         userName: 'admin',
       });
+    });
+
+    it('is one step in the history, and its undo brings the service back serving', async () => {
+      const { items } = (await admin.get('/revisions?limit=2')).body as { items: Schemas['RevisionView'][] };
+      const [deletion, former] = items as [Schemas['RevisionView'], Schemas['RevisionView']];
+      expect(deletion).toMatchObject({ action: 'virtual-service.delete', stages: [expect.any(Number)] });
+      expect(former.number).toBe(deletion.stages[0]! - 1);
+      expect((await admin.post(`/revisions/${deletion.number}/undo`, {})).status).toBe(202);
+      expect(new Set(await states())).toEqual(new Set(['enabled']));
     });
   });
 });

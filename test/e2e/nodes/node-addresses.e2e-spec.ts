@@ -225,3 +225,15 @@ it('detects a copy of a node’s disk, ignores the copy’s reports, and raises 
     expect(message).toContain(part);
   expect(await places()).toEqual(['10.77.0.22']);
 });
+
+it("raises an alarm for as long as a node's clock has drifted", async () => {
+  const reportAndReadAlarms = async (aheadMs: number): Promise<string[]> => {
+    await director.report(directorRedis, director.machineReport({ at: new Date(Date.now() + aheadMs).toISOString() }));
+    const { items } = (await admin.get('/alarms')).body as { items: { code: string; message: string }[] };
+    return items.flatMap(({ code, message }) => (code === 'node-clock' ? [message] : []));
+  };
+  await expect
+    .poll(() => reportAndReadAlarms(-150_000), { interval: 200 })
+    .toEqual([expect.stringMatching(/^The clock of director-1 is 2 min.* behind the manager's\.$/)]);
+  await expect.poll(() => reportAndReadAlarms(0), { interval: 200 }).toEqual([]);
+});

@@ -37,6 +37,8 @@ export interface Change<T> extends ChangeTerms {
   readonly work: (tx: EntityManager) => Promise<Changed<T>>;
   /** An existing operation to run in. By default the change gets its own operation. */
   readonly operationId?: string;
+  /** The operation that ran the earlier stages of the same action. The history then shows all stages as one step. */
+  readonly continuesOperationId?: string;
   /**
    * Extra work for the operation, such as sending nodes the manager's address. Returns the number of commands it
    * queued.

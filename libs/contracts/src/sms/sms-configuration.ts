@@ -71,7 +71,7 @@ const words = z.array(line(50).min(1)).max(30);
 /**
  * How to parse the receipts of an HTTP provider. A field is a name, or a JSON Pointer with `*` for each item of a list.
  */
-const httpReceipts = z.object({
+export const httpReceipts = z.object({
   idField: line(300).min(1),
   stateField: line(300).min(1),
   /**
@@ -182,6 +182,10 @@ export const smsTransport = z.discriminatedUnion('kind', [
   /** Simulates delivery without a provider, for testing. */
   z.object({ kind: z.literal('loopback'), delayMs: z.int().min(0).max(60_000) }),
 ]);
+
+/** The fields of one kind of transport. */
+export const transportShapeOf = (kind: unknown): Readonly<Record<string, z.ZodType>> =>
+  smsTransport.options.find(({ shape }) => shape.kind.value === kind)?.shape ?? {};
 
 export const smsLink = z.object({
   id,

@@ -79,8 +79,15 @@ export class ChangeControl {
   }
 
   /** Returns the revision that an operation created, or null. Starts the confirmation timer if one was requested. */
-  async begin(tx: EntityManager, terms: ChangeTerms, operationId: string, impact: Impact): Promise<number | null> {
+  async begin(
+    tx: EntityManager,
+    terms: Omit<Change<unknown>, 'work'>,
+    operationId: string,
+    impact: Impact,
+  ): Promise<number | null> {
     const number = await this.revisions.ofOperation(tx, operationId);
+    if (number !== null && terms.continuesOperationId !== undefined)
+      await this.revisions.continueAction(tx, number, terms.continuesOperationId);
     if (number !== null && terms.confirmWithinSeconds !== undefined) {
       await this.revisions.awaitConfirmation(
         tx,

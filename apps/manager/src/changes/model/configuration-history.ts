@@ -126,20 +126,22 @@ export class ConfigurationHistory {
   }
 
   /**
-   * Returns the objects of revision `number` that were changed again later, each with the last revision that changed
-   * it.
+   * Returns those of the objects that now differ from their version in revision `number`, each with the last revision
+   * that changed it. A change that was taken back does not count.
    */
-  async touchedSince(tx: EntityManager, number: number): Promise<{ number: number; type: string; name: string }[]> {
+  async changedSince(
+    tx: EntityManager,
+    number: number,
+    objects: readonly Identity[],
+  ): Promise<{ number: number; type: string; name: string }[]> {
     return rowsOf(
       tx,
-      `SELECT DISTINCT ON (type, id) type, coalesce(later.from_revision, later.to_revision) AS number, later.name
-       FROM (SELECT type, id, name, from_revision, NULL::int AS to_revision FROM configuration_object WHERE from_revision > $1
-             UNION ALL
-             SELECT type, id, name, NULL, to_revision FROM configuration_object WHERE to_revision > $1) later
-       WHERE EXISTS (SELECT FROM configuration_object own
-                     WHERE own.type = later.type AND own.id = later.id AND $1 IN (own.from_revision, own.to_revision))
-       ORDER BY type, id, number DESC`,
-      [number],
+      `SELECT type, max(greatest(from_revision, to_revision)) AS number, (array_agg(name ORDER BY from_revision DESC))[1] AS name
+       FROM configuration_object WHERE (type, id) IN (SELECT * FROM unnest($2::text[], $3::bpchar[]))
+       GROUP BY type, id
+       HAVING jsonb_agg(body) FILTER (WHERE ${VALID_AT('$1')}) IS DISTINCT FROM jsonb_agg(body) FILTER (WHERE to_revision IS NULL)
+       ORDER BY type, id`,
+      [number, objects.map(({ type }) => type), objects.map(({ id }) => id)],
     );
   }
 

@@ -21,6 +21,11 @@ describe(editTitle.name, () => {
     expect(editTitle([pair(before, after)], null)).toBe(title);
   });
 
+  it('names the real server and its service', () => {
+    const server: ObjectPair = { ...pair({ weight: 1 }, { weight: 9 }), type: 'real-server', name: '192.0.2.21:80' };
+    expect(editTitle([server], 'shop')).toBe('shop on 192.0.2.21:80: weight 1 → 9');
+  });
+
   it('returns no title for several objects, or for kinds of object that hold secrets', () => {
     const one = pair({ a: 0 }, { a: 1 });
     expect(editTitle([one, one], null)).toBeNull();

@@ -29,5 +29,7 @@ export function editTitle(pairs: readonly ObjectPair[], subject: string | null):
     });
   if (fields.length === 0) return null;
   const more = fields.length > MOST_FIELDS ? ` and ${fields.length - MOST_FIELDS} more` : '';
-  return `${subject ?? name}: ${fields.slice(0, MOST_FIELDS).join(', ')}${more}`;
+  // The subject of a real server's change is its service.
+  const isPart = pair.type === 'real-server' && subject !== null && !subject.includes(name);
+  return `${isPart ? `${subject} on ${name}` : (subject ?? name)}: ${fields.slice(0, MOST_FIELDS).join(', ')}${more}`;
 }

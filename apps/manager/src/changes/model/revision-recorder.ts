@@ -67,6 +67,7 @@ export class RevisionRecorder implements OnApplicationBootstrap {
     const number = ((await this.revisions.newestNumber(tx)) ?? -1) + 1;
     const title = (revision.action.endsWith('.update') ? editTitle(objects, subject) : null) ?? revision.title;
     await this.revisions.insert(tx, { ...revision, title, number });
+    if (revision.operationId !== null) await this.revisions.continueAction(tx, number, revision.operationId);
     await this.history.record(tx, number, objects);
     // Revision 0 is the initial state, so it produces no events.
     if (number > 0) await noteChanges(tx, objects, `Revision ${number} by ${revision.actor.userName}: ${title}.`);

@@ -16,7 +16,11 @@ interface RevisionRow {
   readonly state: RevisionState;
   readonly confirm_by: Date | null;
   readonly reason: string | null;
+  readonly stages: number[];
 }
+
+const STAGES = `ARRAY(SELECT stage.number FROM configuration_revision stage WHERE stage.continued_by = r.number
+  ORDER BY stage.number) AS stages`;
 
 /** A revision that is rolled back unless it is confirmed. Times use the database's clock. */
 export interface WaitingRevision extends Revision {
@@ -47,10 +51,27 @@ export class RevisionRepository {
     );
   }
 
+  /** Makes a revision the last stage of the action whose earlier stages the operation has recorded. */
+  async continueAction(tx: EntityManager, number: number, operationId: string): Promise<void> {
+    await tx.query(
+      `WITH last AS (SELECT coalesce(continued_by, number) AS number FROM configuration_revision
+                     WHERE operation_id = $2 AND number < $1 AND state = 'applied')
+       UPDATE configuration_revision SET continued_by = $1
+       WHERE number = ANY (ARRAY(TABLE last)) AND number < $1 OR continued_by = ANY (ARRAY(TABLE last))`,
+      [number, operationId],
+    );
+  }
+
+  /** Returns the last revision of the action that a revision is a stage of. */
+  async getLastStage(tx: EntityManager, number: number): Promise<Revision> {
+    const sql = 'SELECT continued_by FROM configuration_revision WHERE number = $1';
+    const [row] = await rowsOf<{ continued_by: number | null }>(tx, sql, [number]);
+    return this.get(row?.continued_by ?? number, tx);
+  }
+
   async find(number: number, manager: EntityManager = this.transactor.reader): Promise<Revision | null> {
-    const [row] = await rowsOf<RevisionRow>(manager, 'SELECT * FROM configuration_revision WHERE number = $1', [
-      number,
-    ]);
+    const sql = `SELECT *, ${STAGES} FROM configuration_revision r WHERE number = $1`;
+    const [row] = await rowsOf<RevisionRow>(manager, sql, [number]);
     return row === undefined ? null : toRevision(row);
   }
 
@@ -70,11 +91,12 @@ export class RevisionRepository {
     return row?.number ?? null;
   }
 
-  /** Lists revisions older than `before`, newest first. */
+  /** Lists revisions older than `before`, newest first. An action that ran in stages is listed once, with its last. */
   async list(before: string | null, limit: number, state: RevisionState | null): Promise<Revision[]> {
     const rows = await rowsOf<RevisionRow>(
       this.transactor.reader,
-      `SELECT * FROM configuration_revision WHERE ($1::int IS NULL OR number < $1) AND ($3::text IS NULL OR state = $3)
+      `SELECT *, ${STAGES} FROM configuration_revision r
+       WHERE continued_by IS NULL AND ($1::int IS NULL OR number < $1) AND ($3::text IS NULL OR state = $3)
        ORDER BY number DESC LIMIT $2`,
       [before, limit, state],
     );
@@ -85,9 +107,9 @@ export class RevisionRepository {
   async unconfirmed(manager: EntityManager = this.transactor.reader): Promise<WaitingRevision | null> {
     const [row] = await rowsOf<RevisionRow & { health_before: ServiceHealthBefore[]; overdue: boolean; age: number }>(
       manager,
-      `SELECT *, clock_timestamp() >= confirm_by AS overdue,
+      `SELECT *, ${STAGES}, clock_timestamp() >= confirm_by AS overdue,
          extract(epoch FROM clock_timestamp() - created_at)::float8 AS age
-       FROM configuration_revision WHERE state = 'unconfirmed'`,
+       FROM configuration_revision r WHERE state = 'unconfirmed'`,
     );
     if (row === undefined) return null;
     return { ...toRevision(row), healthBefore: row.health_before, isOverdue: row.overdue, ageSeconds: row.age };
@@ -114,7 +136,8 @@ export class RevisionRepository {
   async lock(tx: EntityManager, number: number): Promise<Revision & { readonly isOverdue: boolean }> {
     const [row] = await rowsOf<RevisionRow & { overdue: boolean | null }>(
       tx,
-      `SELECT *, clock_timestamp() >= confirm_by AS overdue FROM configuration_revision WHERE number = $1 FOR UPDATE`,
+      `SELECT *, ${STAGES}, clock_timestamp() >= confirm_by AS overdue FROM configuration_revision r
+       WHERE number = $1 FOR UPDATE`,
       [number],
     );
     if (row === undefined) throw unknown(number);
@@ -152,7 +175,7 @@ const unknown = (number: number): DomainError =>
   );
 
 function toRevision(row: RevisionRow): Revision {
-  const { number, title, action, actor, state, reason } = row;
+  const { number, title, action, actor, state, reason, stages } = row;
   return {
     number,
     title,
@@ -160,6 +183,7 @@ function toRevision(row: RevisionRow): Revision {
     actor,
     state,
     reason,
+    stages,
     createdAt: row.created_at,
     operationId: row.operation_id,
     confirmBy: row.confirm_by,

@@ -20,6 +20,8 @@ export interface Revision {
   readonly confirmBy: Date | null;
   /** Why the revision was rolled back or undone. */
   readonly reason: string | null;
+  /** The earlier revisions of the same action, oldest first, if it ran in stages. */
+  readonly stages: readonly number[];
 }
 
 /** The health of a service before a change that may be rolled back. */

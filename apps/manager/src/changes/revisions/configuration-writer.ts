@@ -38,13 +38,25 @@ export class ConfigurationWriter {
   async write(tx: EntityManager, wanted: readonly WantedObject[]): Promise<Written> {
     const corrections: RestoreCorrection[] = [];
     for (const { guardRestore } of this.tables.list()) if (guardRestore) corrections.push(await guardRestore(tx));
+    const notes: (string | null)[] = await this.describeUnrestored(tx, wanted);
     const leftOut: WantedObject[] = [];
     for (const table of [...this.tables.list()].reverse()) await this.remove(tx, table, wanted);
     for (const table of this.tables.list()) leftOut.push(...(await this.put(tx, table, wanted)));
     await keepKernelForms(tx);
-    const notes: (string | null)[] = [];
     for (const correct of corrections) notes.push(await correct());
     return { leftOut, notes: notes.filter((note) => note !== null) };
+  }
+
+  private async describeUnrestored(tx: EntityManager, wanted: readonly WantedObject[]): Promise<string[]> {
+    const objects = wanted.filter(({ type }) => this.tables.find(type)?.describeUnrestored !== undefined);
+    if (objects.length === 0) return [];
+    const present = await this.history.presentBodies(tx, objects);
+    return objects.flatMap(({ type, id, name, body }) => {
+      const { unrestored = [], describeUnrestored } = this.tables.find(type) ?? {};
+      const now = present.get(`${type}/${id}`);
+      const isKept = body !== null && now !== undefined && unrestored.some((column) => now[column] !== body[column]);
+      return isKept && describeUnrestored !== undefined ? [describeUnrestored(name)] : [];
+    });
   }
 
   private async remove(

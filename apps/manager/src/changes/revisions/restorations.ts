@@ -8,9 +8,12 @@ import type { Change, ChangeTerms } from '../change.js';
 import { ConfigurationHistory } from '../model/configuration-history.js';
 import { ConfigurationKinds } from '../kinds/configuration-kinds.js';
 import { ConfigurationWriter, type WantedObject } from './configuration-writer.js';
-import { labelOf, type ObjectPair } from '../model/revision.js';
+import { describeEffects } from './describe-effects.js';
+import { labelOf, type ObjectPair, type Revision } from '../model/revision.js';
 import { RevisionRepository } from '../model/revision.repository.js';
 import { assertMayRestore } from './restore-rights.js';
+import { reverseStages } from './reverse-stages.js';
+import type { EffectView } from './revision.dto.js';
 
 /** The result of a restore or undo. `revision` is the revision that the configuration went back to. */
 export interface Restored {
@@ -21,6 +24,7 @@ export interface Restored {
   readonly leftOut: readonly string[];
   /** What was kept so that no data is deleted. */
   readonly notes: readonly string[];
+  readonly effects: readonly EffectView[];
 }
 
 const NAMED_AT_MOST = 20;
@@ -46,14 +50,13 @@ export class Restorations {
         await this.revisions.get(number, tx);
         const present = (await this.revisions.newestNumber(tx)) ?? number;
         const pairs = await this.history.between(tx, number, present);
-        assertMayRestore(actor, pairs);
-        const object = await this.write(tx, number, pairs);
+        const object = await this.write(tx, actor, number, pairs);
         return this.changed(number, present, object);
       },
     };
   }
 
-  /** Undoes one revision and keeps all later ones. */
+  /** Undoes one action, with all of its stages, and keeps all later ones. */
   undoing(actor: Actor, number: number, terms: ChangeTerms): Change<Restored> {
     return {
       actor,
@@ -61,36 +64,47 @@ export class Restorations {
       action: 'revision.undo',
       title: `Undo revision ${number}`,
       work: async (tx) => {
-        const pairs = await this.touchedBy(tx, number);
-        const later = await this.history.touchedSince(tx, number);
-        if (later.length > 0) throw touchedLater(number, later);
-        assertMayRestore(actor, pairs);
-        const object = await this.write(tx, number - 1, pairs);
-        await this.revisions.end(tx, number, 'undone', `Undone by ${actor.userName}.`);
+        const last = await this.revisions.getLastStage(tx, number);
+        const numbers = [...last.stages, last.number];
+        const pairs = await this.reverseAction(tx, last, numbers);
+        const object = await this.write(tx, actor, Math.min(...numbers) - 1, pairs);
+        for (const stage of numbers) await this.revisions.end(tx, stage, 'undone', `Undone by ${actor.userName}.`);
         return this.changed(number, number, object);
       },
     };
   }
 
-  /** Returns the objects that a revision changed. Throws if the revision cannot be undone. */
-  async touchedBy(tx: EntityManager, number: number): Promise<ObjectPair[]> {
-    const { state } = await this.revisions.get(number, tx);
+  /** Returns the objects that an undo changes. Throws if the action cannot be undone. */
+  private async reverseAction(tx: EntityManager, last: Revision, numbers: readonly number[]): Promise<ObjectPair[]> {
+    const { number, state } = last;
     if (state === 'rolled-back' || state === 'undone') {
       throw new DomainError('conflict', `Revision ${number} has already been undone or rolled back.`);
     }
-    if ((await this.revisions.find(number - 1, tx)) === null) {
+    const former = Math.min(...numbers) - 1;
+    if ((await this.revisions.find(former, tx)) === null) {
       throw new DomainError('conflict', `The configuration before revision ${number} is no longer stored.`);
     }
-    return this.history.between(tx, number - 1, number);
+    const stages: ObjectPair[][] = [];
+    for (const stage of numbers.toReversed()) stages.push(await this.history.between(tx, stage - 1, stage));
+    const later = await this.history.changedSince(tx, number, stages.flat());
+    if (later.length > 0) throw touchedLater(former, later);
+    return reverseStages(stages, await this.history.presentBodies(tx, stages.flat()));
   }
 
-  private async write(tx: EntityManager, revision: number, pairs: readonly ObjectPair[]): Promise<Restored> {
+  private async write(
+    tx: EntityManager,
+    actor: Actor,
+    revision: number,
+    pairs: readonly ObjectPair[],
+  ): Promise<Restored> {
+    assertMayRestore(actor, pairs);
     for (const type of KIND_TYPES) await this.kinds.get(type).assertRestorable?.(tx, pairs);
     const wanted = pairs.map(formerOf);
     const written = await this.writer.write(tx, wanted);
     const leftOut = written.leftOut.map(labelOf);
     const objects = wanted.map(labelOf).filter((label) => !leftOut.includes(label));
-    return { revision, objects, leftOut, notes: written.notes };
+    const effects = describeEffects(await this.history.pending(tx), actor);
+    return { revision, objects, leftOut, notes: written.notes, effects };
   }
 
   private changed(number: number, present: number, object: Restored): Awaited<ReturnType<Change<Restored>['work']>> {
@@ -109,11 +123,11 @@ export class Restorations {
 const formerOf = ({ type, id, name, before }: ObjectPair): WantedObject => ({ type, id, name, body: before });
 
 function touchedLater(
-  number: number,
+  former: number,
   later: readonly { readonly number: number; readonly type: string; readonly name: string }[],
 ): DomainError {
   const named = later.map((one) => `${nounOf(one.type)} ${one.name} (revision ${one.number})`);
   return new DomainError('conflict', `Newer revisions changed the same objects: ${joinNames(named, NAMED_AT_MOST)}.`, {
-    hint: `Undo those revisions first, or restore the whole configuration of revision ${number - 1}.`,
+    hint: `Undo those revisions first, or restore the whole configuration of revision ${former}.`,
   });
 }

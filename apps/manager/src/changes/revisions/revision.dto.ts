@@ -35,6 +35,10 @@ export class RevisionView {
 
   /** Why the revision was rolled back or undone. */
   reason!: string | null;
+
+  /** If the action ran in stages, such as a drain and a deletion: its earlier revisions. An undo takes back all. */
+  @ApiProperty({ type: 'array', items: { type: 'integer' }, example: [41] })
+  stages!: number[];
 }
 
 export class ConfigurationObjectView {
@@ -98,6 +102,20 @@ export class ComparisonView {
   objects!: ComparedObjectView[];
 }
 
+/** What a restore or undo does to one object. */
+export class EffectView {
+  @ApiProperty({ enum: KIND_TYPES, enumName: 'ConfigurationType' })
+  type!: ConfigurationType;
+
+  id!: string;
+
+  @ApiProperty({ enum: OBJECT_CHANGES, enumName: 'ObjectChange' })
+  change!: (typeof OBJECT_CHANGES)[number];
+
+  @ApiProperty({ example: 'Changes the plan small: Sites from 5 to 3.' })
+  text!: string;
+}
+
 /** The result of a restore or undo. */
 export class RestoredView {
   /** The revision that the configuration went back to. */
@@ -110,6 +128,10 @@ export class RestoredView {
   /** The objects that could not be restored because their node is no longer a member. */
   @ApiProperty({ type: [String] })
   leftOut!: string[];
+
+  /** What changes, in words. The objects that are deleted come first. */
+  @ApiProperty({ type: [EffectView] })
+  effects!: EffectView[];
 }
 
 export class RevisionsQuery extends PageQuery {

@@ -16,16 +16,16 @@ type Body = Readonly<Record<string, unknown>>;
 const camelCase = (column: string): string =>
   column.replace(/_([a-z])/g, (_all, letter: string) => letter.toUpperCase());
 
-export function toRevisionView({ actor, ...rest }: Revision): RevisionView {
-  return { ...rest, actor: { ...actor } };
+export function toRevisionView({ actor, stages, ...rest }: Revision): RevisionView {
+  return { ...rest, actor: { ...actor }, stages: [...stages] };
 }
 
 export function toConfigurationView(
-  { actor, ...rest }: Revision,
+  revision: Revision,
   objects: readonly ConfigurationObject[],
   reader: Actor,
 ): ConfigurationView {
-  return { ...rest, actor: { ...actor }, objects: objects.map((object) => toObjectView(object, reader)) };
+  return { ...toRevisionView(revision), objects: objects.map((object) => toObjectView(object, reader)) };
 }
 
 function toObjectView({ type, id, name, body }: ConfigurationObject, reader: Actor): ConfigurationObjectView {

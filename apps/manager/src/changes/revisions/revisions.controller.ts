@@ -41,7 +41,7 @@ export class RevisionsController {
     private readonly transactor: Transactor,
   ) {}
 
-  /** Lists the configuration revisions, newest first. */
+  /** Lists the configuration revisions, newest first. An action that ran in stages is listed once. */
   @Get()
   @Lists(RevisionView)
   @Refuses('invalid-input')
@@ -93,7 +93,7 @@ export class RevisionsController {
     return this.respond(reply, result, waitSeconds);
   }
 
-  /** Undoes one revision. Fails if a newer revision changed the same objects. */
+  /** Undoes one revision, with all stages of its action. Fails if the same objects have changed since. */
   @Post(':number/undo')
   @RequireScope('services:write')
   @HttpCode(202)
@@ -115,8 +115,8 @@ export class RevisionsController {
     result: ChangeResult<Restored>,
     waitSeconds: number,
   ): Promise<OperationAnswer<RestoredView>> {
-    const view = ({ revision, objects, leftOut }: Restored): Promise<RestoredView> =>
-      Promise.resolve({ revision, objects: [...objects], leftOut: [...leftOut] });
+    const view = ({ revision, objects, leftOut, effects }: Restored): Promise<RestoredView> =>
+      Promise.resolve({ revision, objects: [...objects], leftOut: [...leftOut], effects: [...effects] });
     return this.answers.respond(reply, result, { waitSeconds, view, hint: ({ notes }) => notes.join(' ') || null });
   }
 }

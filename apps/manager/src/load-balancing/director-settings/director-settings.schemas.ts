@@ -33,12 +33,12 @@ export const failoverChange = named(
   'input',
   'FailoverSpec',
   z.strictObject({
-    isEnabled: failover.isEnabled.optional(),
+    isEnabled: failover.isEnabled.nullable().optional(),
     routerId: failover.routerId.nullable().optional(),
     advertMilliseconds: failover.advertMilliseconds.nullable().optional(),
     transport: failover.transport.nullable().optional(),
-    usesVirtualMac: failover.usesVirtualMac.optional(),
-    checksRouter: failover.checksRouter.optional(),
+    usesVirtualMac: failover.usesVirtualMac.nullable().optional(),
+    checksRouter: failover.checksRouter.nullable().optional(),
   }),
 );
 named('output', 'DirectorSettings', directorSettings);

@@ -10,7 +10,7 @@ import { DrainRepository } from './drain.repository.js';
 /** Aborts a deletion because its drain was cancelled or released. */
 export class DeletionCancelled extends Error {}
 
-/** Deletes drained real servers. Each deletion is an ordinary change, with its own operation, revision and undo. */
+/** Deletes drained real servers. Each deletion is an ordinary change, whose undo also takes back the drain. */
 @Injectable()
 export class DrainedDeletion {
   constructor(
@@ -26,7 +26,7 @@ export class DrainedDeletion {
     return line;
   }
 
-  private async deleteOne({ id, actor }: Drain, server: DrainServer): Promise<string | null> {
+  private async deleteOne({ id, actor, operationId }: Drain, server: DrainServer): Promise<string | null> {
     const { virtualServiceId, realServerId, name } = server;
     const who = { ...SYSTEM_ACTOR, ...actor };
     const change = this.realServers.removal(who, virtualServiceId, realServerId, { kind: 'any' }, TERMS);
@@ -35,7 +35,7 @@ export class DrainedDeletion {
       return change.work(tx);
     };
     try {
-      await this.changes.apply({ ...change, work });
+      await this.changes.apply({ ...change, work, continuesOperationId: operationId });
       return `${name} was empty and has been deleted.`;
     } catch (error) {
       if (error instanceof DeletionCancelled) return null;

@@ -17,7 +17,7 @@ import { DrainedServers } from './drained-servers.js';
 /** Aborts a deletion because a server was added to the service, or enabled, during the drain. */
 class ServesAgain extends Error {}
 
-/** Deletes a drained virtual service as an ordinary change, with its own operation, revision and undo. */
+/** Deletes a drained virtual service as an ordinary change, whose undo also takes back the drain. */
 @Injectable()
 export class DrainedServiceDeletion {
   constructor(
@@ -51,7 +51,7 @@ export class DrainedServiceDeletion {
       return changed;
     };
     try {
-      await this.changes.apply({ ...change, work });
+      await this.changes.apply({ ...change, work, continuesOperationId: drain.operationId });
       return null;
     } catch (error) {
       if (error instanceof ServesAgain) {

@@ -59,12 +59,12 @@ export class PersistenceSpec {
   /**
    * Groups clients by this many leading bits of their address. The default, 32 or 128, tracks each address separately.
    */
-  @ApiPropertyOptional({ type: 'integer', minimum: 1, maximum: 128 })
-  @Optional()
+  @ApiPropertyOptional({ type: 'integer', minimum: 1, maximum: 128, nullable: true })
+  @Nullable()
   @IsInt()
   @Min(1)
   @Max(128)
-  prefixLength?: number;
+  prefixLength?: number | null;
 
   /**
    * Identifies clients by packet content. `sip` uses the Call-ID and works only with UDP. Null uses the client's

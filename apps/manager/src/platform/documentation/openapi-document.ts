@@ -4,6 +4,7 @@ import { VERSION } from '#libs/config';
 import { namedSchemas } from '../schemas/named-schemas.js';
 import { withConventions } from './conventions.js';
 import { withPlainPatterns } from './plain-patterns.js';
+import { withoutRequestDefaults } from './request-defaults.js';
 import { withSharedResponses } from './shared-responses.js';
 
 const DESCRIPTION = `The complete API of Directorate. The panel and the CLI use it too.
@@ -33,7 +34,8 @@ export function openApiDocument(app: INestApplication): OpenAPIObject {
   });
   const { schemas, ...others } = document.components ?? {};
   const components = { ...others, schemas: { ...schemas, ...namedSchemas() } };
-  return withPlainPatterns(withSharedResponses(withConventions({ ...document, components })));
+  const complete = withSharedResponses(withConventions({ ...document, components }));
+  return withPlainPatterns(withoutRequestDefaults(complete));
 }
 
 /** `VirtualServicesController` → `virtualServices`. */

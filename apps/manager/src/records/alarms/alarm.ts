@@ -18,6 +18,7 @@ export const ALARM_CODES = [
   'backup-credentials',
   'backup-passphrase',
   'node-state',
+  'node-clock',
   'bond-degraded',
   'overlay-link',
   'router-check',

@@ -150,6 +150,14 @@ export const RUNBOOKS: Readonly<Record<AlarmCode, Runbook>> = {
       "While the API is down, move the address to its holder in the provider's console.",
     ],
   },
+  'node-clock': {
+    meaning: "The node's clock differs from the manager's by more than two seconds.",
+    effect: 'Cron jobs run at the wrong time, and certificates and DNSSEC signatures can count as invalid.',
+    steps: [
+      'Run "timedatectl" on the node and on the manager, to see which clock is not synchronised.',
+      'Install chrony there, and let it reach a time server by UDP port 123.',
+    ],
+  },
   'bond-degraded': {
     meaning: 'A network bond of the node has lost the link of a member, or has only one member.',
     effect: 'The next failure of a cable or a switch may cut the node off.',

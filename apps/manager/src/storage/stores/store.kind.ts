@@ -13,5 +13,6 @@ export const storeKind = (stores: StoresService): ConfigurationKind => ({
   // move files. A store cannot shrink either, and its size from before a recovery may not fit its new node.
   unrecorded: ['replica'],
   unrestored: ['node_id', 'device', 'size_bytes'],
+  describeUnrestored: (name) => `The store ${name} keeps its size and its node, because an undo moves no files.`,
   edits: editsOf(stores, CreateStore, PatchStore),
 });

@@ -1,21 +1,29 @@
 import { Injectable } from '@nestjs/common';
+import { durationText } from '#libs/domain';
 import { BackgroundLoop } from '../../../platform/common/background-loop.js';
 import { Clock } from '../../../platform/config/clock.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import type { NewAlarm } from '../../../records/alarms/alarm.js';
 import { AlarmsService } from '../../../records/alarms/alarms.service.js';
+import type { Machine } from '../../machines/machine.js';
 import { MachineRepository } from '../../machines/machine.repository.js';
 import { isFresh } from '../freshness.js';
 import { ObservationStore } from '../observation-store.js';
 import { ReportNews } from '../report-news.js';
+import { ClockOffset } from './clock-offset.js';
 import { REPORTED_PROBLEMS } from './reported-problems.js';
 
 const EVERY_MS = 60_000;
+const CLOCK_HINT = 'Synchronise the clocks of the node and the manager, for example with: apt install chrony';
+
+const describeDrift = (node: string, aheadMs: number): string =>
+  `The clock of ${node} is ${durationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} the manager's.`;
 
 /** Raises and clears the alarms for the problems in the nodes' reports. */
 @Injectable()
 export class ReportedAlarmsWatch extends BackgroundLoop {
   private readonly lastReported = new Map<string, string>();
+  private readonly clocks = new Map<string, ClockOffset>();
 
   constructor(
     private readonly machines: MachineRepository,
@@ -34,6 +42,14 @@ export class ReportedAlarmsWatch extends BackgroundLoop {
       else this.lastReported.set(machineId, text);
       this.runSoon();
     });
+    news.listen((machineId, { at }) => {
+      const offset = this.clocks.get(machineId) ?? new ClockOffset();
+      const verdicts = (): string => [offset.isDrifting(false), offset.isDrifting(true)].join();
+      const before = verdicts();
+      offset.addReport(new Date(at), store.getLatest(machineId)?.observedAt ?? clock.now());
+      this.clocks.set(machineId, offset);
+      if (verdicts() !== before) this.runSoon();
+    });
   }
 
   protected async work(): Promise<void> {
@@ -46,6 +62,21 @@ export class ReportedAlarmsWatch extends BackgroundLoop {
       });
       await this.updateAlarms(code, wanted);
     }
+    await this.updateClockAlarms(machines);
+  }
+
+  private async updateClockAlarms(machines: readonly Machine[]): Promise<void> {
+    const raised = await this.alarms.raised('node-clock');
+    const wanted = machines.flatMap(({ id, name }): NewAlarm[] => {
+      const offset = this.clocks.get(id) ?? new ClockOffset();
+      if (!offset.isDrifting(raised.has(id))) return [];
+      const { estimateMs } = offset;
+      const message = estimateMs === null ? (raised.get(id)?.message ?? '') : describeDrift(name, estimateMs);
+      return [
+        { code: 'node-clock', severity: 'warning', subject: { type: 'node', id, name }, message, hint: CLOCK_HINT },
+      ];
+    });
+    await this.updateAlarms('node-clock', wanted);
   }
 
   private async updateAlarms(code: NewAlarm['code'], wanted: readonly NewAlarm[]): Promise<void> {

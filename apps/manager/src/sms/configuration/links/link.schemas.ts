@@ -1,5 +1,6 @@
 import { smsLink, smsTransport, type SmsLink } from '#libs/contracts';
 import { z } from 'zod';
+import { resettable } from './optional-settings.js';
 import { kindOf } from '#libs/kinds';
 import type { KindApi } from '../../../changes/kinds/kind-api.js';
 import { kindBodies } from '../../../changes/kinds/kind-bodies.js';
@@ -43,6 +44,7 @@ const writtenAnswer = answer
 const writtenReceipts = {
   receipts: receipts
     .partial()
+    .extend(resettable(receipts.shape))
     .nullable()
     .optional()
     .describe(
@@ -56,12 +58,20 @@ const writtenReceipts = {
     .describe('The KEY in the receipt URL. It is never shown. Omit it or send null to keep the current key.'),
 };
 
-/** Omitted fields keep their values if the transport kind stays the same. Otherwise they get their defaults. */
+/**
+ * Omitted fields keep their values if the transport kind stays the same. Otherwise they get their defaults. Null
+ * returns an optional setting to its default.
+ */
 const writtenTransport = named(
   'input',
   'SmsTransportSpec',
   z.discriminatedUnion('kind', [
-    z.strictObject({ ...smpp.partial().shape, kind: smpp.shape.kind, password: writtenSecret(8) }),
+    z.strictObject({
+      ...smpp.partial().shape,
+      ...resettable(smpp.shape),
+      kind: smpp.shape.kind,
+      password: writtenSecret(8),
+    }),
     z.strictObject({
       ...http.partial().shape,
       kind: http.shape.kind,
@@ -69,7 +79,7 @@ const writtenTransport = named(
       answer: writtenAnswer,
       ...writtenReceipts,
     }),
-    z.strictObject({ ...modems, devices: devices(writtenSecret(8)).optional() }),
+    z.strictObject({ ...modems, driver: modems.driver.nullable(), devices: devices(writtenSecret(8)).optional() }),
     z.strictObject({ ...loopback.partial().shape, kind: loopback.shape.kind }),
   ]),
 );

@@ -1,10 +1,11 @@
-import { smsTransport, type SmsTransport } from '#libs/contracts';
+import { httpReceipts, smsTransport, transportShapeOf, type SmsTransport } from '#libs/contracts';
 import type { FieldFault } from '#libs/errors';
 import { schemaFaults } from '#libs/nest-kit';
 import { LINK_PLACEHOLDERS } from '#libs/sms';
 import { given } from '../../../platform/schemas/written.js';
 import { answerFaults, mergeAnswerRules } from './answer-rules.js';
 import type { ShownTransport, WrittenTransport } from './link.schemas.js';
+import { withoutResetSettings } from './optional-settings.js';
 
 type TransportOfKind<Kind extends SmsTransport['kind']> = Extract<SmsTransport, { kind: Kind }>;
 
@@ -63,17 +64,16 @@ export function completeTransport(written: WrittenTransport, before: SmsTranspor
     ...receiptsOf(written, before),
     ...mergeAnswerRules(written, before),
   } as SmsTransport);
-  const result = smsTransport.safeParse(draft);
+  const result = smsTransport.safeParse(withoutResetSettings(transportShapeOf(draft.kind), draft));
   if (!result.success) return schemaFaults(result.error.issues, AT, draft);
   const faults = result.data.kind === 'http' ? [...httpFaults(result.data), ...answerFaults(result.data, AT)] : [];
   return faults.length > 0 ? faults : result.data;
 }
 
-function receiptsOf(written: WrittenTransport, before: SmsTransport | null): Pick<TransportOfKind<'http'>, 'receipts'> {
+function receiptsOf(written: WrittenTransport, before: SmsTransport | null): { readonly receipts?: object } {
   if (written.kind !== 'http' || !written.receipts) return {};
-  return {
-    receipts: { ...RECEIPTS, ...(before?.kind === 'http' ? before.receipts : null), ...given(written.receipts) },
-  };
+  const merged = { ...RECEIPTS, ...(before?.kind === 'http' ? before.receipts : null), ...given(written.receipts) };
+  return { receipts: withoutResetSettings(httpReceipts.shape, merged) };
 }
 
 const withoutSecrets = (transport: SmsTransport): SmsTransport => withSecrets(transport, () => null);
