@@ -5,7 +5,10 @@ import type { PresentObject } from './present-object.js';
 
 const MARK = /^managed-by:apply\//;
 
-/** Exports the current state as documents that `apply` would leave unchanged. Empty values and secrets are omitted. */
+/**
+ * Exports the current state as documents that `apply` would leave unchanged. They also name the empty fields, because
+ * `apply` ignores a field that a document omits. Secrets are left out.
+ */
 export function documentsOf(present: PresentState, kinds: readonly Kind[]): Json[] {
   return KINDS.filter((kind) => kinds.includes(kind)).flatMap((kind) =>
     present.all(kind).flatMap(([identity, object]) => {
@@ -23,7 +26,7 @@ function documentOf(kind: Kind, identity: string, object: PresentObject, present
   return {
     kind,
     ...(name === undefined ? {} : { name }),
-    ...(APPLY_KINDS[kind].isTagged && tags.length > 0 ? { tags } : {}),
+    ...(APPLY_KINDS[kind].isTagged ? { tags } : {}),
     ...rest,
   };
 }

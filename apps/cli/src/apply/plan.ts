@@ -9,6 +9,7 @@ import { resolveNodeNames } from './node-names.js';
 import type { PresentState } from './present-state.js';
 import type { PresentObject } from './present-object.js';
 import { serverEdits } from './real-server-edits.js';
+import { type Environment, resolveSecrets } from './secrets.js';
 
 /** The edits that make the cluster match the documents. */
 export interface Plan {
@@ -24,6 +25,10 @@ const MARK = /^managed-by:apply\//;
 export interface PlanOptions {
   readonly set: string;
   readonly prune: boolean;
+  /** Holds the secrets that documents refer to. */
+  readonly environment: Environment;
+  /** Whether existing objects get those secrets, too. Nobody can tell whether they have them already. */
+  readonly updatesSecrets: boolean;
 }
 
 /** Computes the edits without sending anything. Fields that a document omits are neither compared nor changed. */
@@ -32,7 +37,9 @@ export function planOf(documents: readonly SourceDocument[], present: PresentSta
   const edits: Edit[] = [];
   let unchanged = 0;
   for (const document of documents) {
-    const resolved = { ...document, body: resolveNodeNames(document, present, faults) };
+    const getsSecrets = terms.updatesSecrets || present.find(document.kind, document.identity) === null;
+    const withSecrets = { ...document, body: resolveSecrets(document, getsSecrets ? terms.environment : null, faults) };
+    const resolved = { ...document, body: resolveNodeNames(withSecrets, present, faults) };
     const own = editsOf(resolved, present, terms, faults);
     edits.push(...own);
     if (own.length === 0) unchanged += 1;
@@ -55,7 +62,8 @@ function editsOf(document: SourceDocument, present: PresentState, terms: PlanOpt
       return [];
     }
     const tags = [...(tagsOf(body) ?? []).filter((tag) => !MARK.test(tag)), markOf(terms.set)];
-    const created = rules.isTagged ? { ...body, tags } : body;
+    const own = rules.creationOf?.(body) ?? body;
+    const created = rules.isTagged ? { ...own, tags } : own;
     return [{ ...common, action: 'create', id: null, revision: null, body: created, before: null }];
   }
   const wanted = updateOf(document, object);

@@ -10,8 +10,7 @@ import { DocumentsRefused, type DocumentFault } from './faults.js';
 import { isJson, part, without } from './kinds.js';
 import type { Edit } from './edit.js';
 import { itemOf, type Plan } from './plan.js';
-
-type Environment = Readonly<Record<string, string | undefined>>;
+import { type Environment, isSecretField } from './secrets.js';
 
 /** An edit with the field changes that the API's dry run reported. */
 export interface PreviewedEdit {
@@ -209,9 +208,16 @@ function namedDifferences({ action, before, body }: Edit): FieldDifference[] {
 }
 
 function fieldsOf(edit: Edit, fields: readonly Schemas['FieldChangeView'][]): FieldDifference[] {
-  if (edit.action === 'create') return differences({}, without(edit.body ?? {}, 'name'));
+  if (edit.action === 'create') return differences({}, without(edit.body ?? {}, 'name')).flatMap(describeNewValue);
   if (edit.action === 'delete') return [];
   return fields.flatMap(({ field, before, after }) => differences(before, after, field));
+}
+
+/** The preview goes to terminals and to the logs of pipelines, so it shows no secret. It also skips empty values. */
+function describeNewValue(difference: FieldDifference): FieldDifference[] {
+  const { field, after } = difference;
+  if (after === '' || (Array.isArray(after) && after.length === 0)) return [];
+  return [isSecretField(field) ? { ...difference, after: '(secret)' } : difference];
 }
 
 /** Counts the objects that had planned edits but turned out to be unchanged in the dry run. */

@@ -1,7 +1,7 @@
 import { canonicalAddress } from '#libs/domain';
 import { part, without } from '../kinds.js';
 import { namedNode } from '../node-names.js';
-import { type ApplyKind, listed, stated, textOf } from './apply-kind.js';
+import { type ApplyKind, listed, textOf } from './apply-kind.js';
 
 /** Virtual IPs. */
 export const address: ApplyKind = {
@@ -16,11 +16,11 @@ export const address: ApplyKind = {
   documentOf: (_identity, { spec: seen }, present) => {
     const { family: _family, purpose: _purpose, preferredDirectorId, nodeId, ...spec } = seen;
     return {
-      spec: stated({
+      spec: {
         ...spec,
         preferredDirectorId: namedNode(preferredDirectorId, present),
         nodeId: namedNode(nodeId, present),
-      }),
+      },
     };
   },
   read: listed('address', (session) => (query) => {

@@ -26,9 +26,11 @@ export interface ApplyKind {
     readonly message: string;
     readonly hint: string;
   };
+  /** Builds the body of a request that creates the object, if that differs from the document. */
+  readonly creationOf?: (body: Json) => Json;
   /** Builds the body of an update request. Tags and create-only fields are already removed from `body`. */
   readonly changeOf: (body: Json, present: PresentObject) => Json;
-  /** Whether an update has an effect although all visible values are equal, for example because it sets a secret. */
+  /** Whether an update has an effect although all visible values are equal. */
   readonly setsMore?: (change: Json, present: PresentObject) => boolean;
   /** Exports an object as a document without `kind` and `tags`. Null if there is nothing to export. */
   readonly documentOf: (identity: string, object: PresentObject, present: PresentState) => Json | null;
@@ -38,12 +40,23 @@ export interface ApplyKind {
 
 export const textOf = (value: unknown): string | null => (typeof value === 'string' && value !== '' ? value : null);
 
-export const isNothing = (value: unknown): boolean =>
-  value === null || value === undefined || (Array.isArray(value) && value.length === 0) || value === '';
+/** Gives a setting that has no value the value null, so that `apply` removes a value that it gets later. */
+export const withNulls = (names: readonly string[], settings: Json): Json => ({
+  ...Object.fromEntries(names.map((name) => [name, null])),
+  ...settings,
+});
 
-/** Removes empty top-level fields. Nested values are kept unchanged, because the API replaces them whole. */
-export const stated = (object: Json): Json =>
-  Object.fromEntries(Object.entries(object).filter(([, value]) => !isNothing(value)));
+/** The API leaves these fields out of a response until they are set. `unset` has the values that this stands for. */
+export const withUnsetFields = (unset: Json, kind: ApplyKind): ApplyKind => ({
+  ...kind,
+  read: async (session, nodes) =>
+    new Map(
+      [...(await kind.read(session, nodes))].map(([identity, object]) => [
+        identity,
+        { ...object, spec: { ...unset, ...object.spec } },
+      ]),
+    ),
+});
 
 type PageOf = (session: Session) => Parameters<typeof listAll<ObjectView>>[0];
 
@@ -71,7 +84,7 @@ export const namedKind = (read: ApplyKind['read']): ApplyKind => ({
   naming: { pointer: '/name', example: 'shop' },
   identityOf: ({ name }) => textOf(name),
   changeOf: (body) => body,
-  documentOf: (_identity, { name, spec }) => ({ name, spec: stated(spec) }),
+  documentOf: (_identity, { name, spec }) => ({ name, spec }),
   read,
 });
 

@@ -1,23 +1,15 @@
 import { objectClient } from '#libs/api-client';
 import { fieldsOf, type ListedKind } from '#libs/kinds';
 import { listAll } from '../../lookup.js';
-import { isJson, type Json, part, without } from '../kinds.js';
+import { type Json, without } from '../kinds.js';
 import { namedNode, withNodeFields } from '../node-names.js';
 import { type ObjectView, toPresent } from '../present-object.js';
-import { type ApplyKind, readable, stated, textOf } from './apply-kind.js';
+import { type ApplyKind, readable, textOf } from './apply-kind.js';
 
-/** Null is either an unset value or a hidden secret, so neither is exported. */
-function withoutNulls(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutNulls);
-  if (!isJson(value)) return value;
-  const said = Object.entries(value).filter(([, inner]) => inner !== null);
-  return Object.fromEntries(said.map(([name, inner]) => [name, withoutNulls(inner)]));
-}
-
-/** A null that stands for "unlimited" is exported, so that applying the document removes a later limit. */
-const statedNulls = (kind: ListedKind, spec: Json): Json =>
-  Object.fromEntries(
-    fieldsOf(kind).flatMap(([name, field]) => ('nullMeans' in field && spec[name] === null ? [[name, null]] : [])),
+/** The API shows a secret as null, and also a confidential text that the reader may not see. */
+const listHiddenFields = (kind: ListedKind, spec: Json): string[] =>
+  fieldsOf(kind).flatMap(([name, field]) =>
+    field.type === 'secret' || ('isConfidential' in field && spec[name] === null) ? [name] : [],
   );
 
 /**
@@ -38,11 +30,9 @@ export function describedKind(kind: ListedKind): ApplyKind {
         : { pointer: '/name', example: kind.exampleName },
     identityOf,
     changeOf: (body) => (isOwned ? without(body, 'site') : body),
-    setsMore: (change) =>
-      fieldsOf(kind).some(([name, { type }]) => type === 'secret' && typeof part(change, 'spec')[name] === 'string'),
     documentOf: (identity, { name, spec }, present) => {
       const owner = isOwned ? { site: identity.split('/')[0] } : {};
-      const body = { name, ...owner, spec: { ...stated(withoutNulls(spec) as Json), ...statedNulls(kind, spec) } };
+      const body = { name, ...owner, spec: without(spec, ...listHiddenFields(kind, spec)) };
       return withNodeFields(kind, body, (id) => namedNode(id, present));
     },
     read: async (session) => {

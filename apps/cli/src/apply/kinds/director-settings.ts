@@ -1,12 +1,18 @@
 import { unwrap } from '#libs/api-client';
-import { isJson, type Json, without } from '../kinds.js';
+import { connectionTimeouts } from '#libs/contracts';
+import { KERNEL_SETTINGS } from '#libs/domain';
+import { isJson, without } from '../kinds.js';
 import { toPresent } from '../present-object.js';
-import { type ApplyKind, isNothing, textOf } from './apply-kind.js';
+import { type ApplyKind, textOf, withNulls } from './apply-kind.js';
 
-const emptyOf = (spec: Json): string[] =>
-  Object.entries(spec)
-    .filter(([, value]) => isNothing(value) || (isJson(value) && Object.keys(value).length === 0))
-    .map(([name]) => name);
+/** The settings in each group. A group that has no value at all is exported as null. */
+const GROUPS: Readonly<Record<string, readonly string[]>> = {
+  timeouts: Object.keys(connectionTimeouts.shape),
+  kernel: KERNEL_SETTINGS.map(({ name }) => name),
+  failover: ['isEnabled', 'routerId', 'advertMilliseconds', 'transport', 'usesVirtualMac', 'checksRouter'],
+};
+const OF_EACH_DIRECTOR = ['timeouts', 'sync', 'kernel'];
+const OF_THE_CLUSTER = [...OF_EACH_DIRECTOR, 'failover', 'isBalancingStopped'];
 
 /** Settings for all directors, or for the one named in `node`. They always exist, so they are only updated. */
 export const directorSettings: ApplyKind = {
@@ -20,8 +26,11 @@ export const directorSettings: ApplyKind = {
   }),
   changeOf: (body) => without(body, 'name'),
   documentOf: (identity, { spec: seen }) => {
-    const spec = without(seen, ...emptyOf(seen));
-    if (Object.keys(spec).length === 0) return null;
+    const groups = Object.entries(seen).map(([name, value]): [string, unknown] => [
+      name,
+      isJson(value) ? withNulls(GROUPS[name] ?? [], value) : value,
+    ]);
+    const spec = withNulls(identity === '' ? OF_THE_CLUSTER : OF_EACH_DIRECTOR, Object.fromEntries(groups));
     return { ...(identity === '' ? {} : { node: identity }), spec };
   },
   read: async (session, nodes) => {

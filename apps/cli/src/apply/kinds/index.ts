@@ -10,7 +10,7 @@ import { policy } from './policy.js';
 import { redundancyGroup } from './redundancy-group.js';
 import { redundancy } from './redundancy.js';
 import { site } from './site.js';
-import { smsAccount, smsBlockList, smsSettings } from './sms.js';
+import { smsAccount, smsBlockList, smsLink, smsSettings } from './sms.js';
 import { store } from './store.js';
 import { uploadAccount } from './upload-account.js';
 import { user } from './user.js';
@@ -30,6 +30,7 @@ const SPECIAL: Readonly<Partial<Record<Kind, ApplyKind>>> = {
   'dns-zone': dnsZone,
   'sms-settings': smsSettings,
   'sms-account': smsAccount,
+  'sms-link': smsLink,
   'sms-block-list': smsBlockList,
   redundancy,
   'redundancy-group': redundancyGroup,

@@ -1,5 +1,5 @@
 import { namedNode, withGroupNodes } from '../node-names.js';
-import { type ApplyKind, listed, namedKind, stated } from './apply-kind.js';
+import { type ApplyKind, listed, namedKind } from './apply-kind.js';
 
 export const redundancyGroup: ApplyKind = {
   ...namedKind(
@@ -9,6 +9,5 @@ export const redundancyGroup: ApplyKind = {
     ),
   ),
   naming: { pointer: '/name', example: 'office' },
-  documentOf: (_identity, { name, spec }, present) =>
-    withGroupNodes({ name, spec: stated(spec) }, (id) => namedNode(id, present)),
+  documentOf: (_identity, { name, spec }, present) => withGroupNodes({ name, spec }, (id) => namedNode(id, present)),
 };

@@ -1,19 +1,24 @@
 import { unwrap } from '#libs/api-client';
 import { without } from '../kinds.js';
 import { toPresent } from '../present-object.js';
-import { type ApplyKind, readable, stated } from './apply-kind.js';
+import { type ApplyKind, readable, withUnsetFields } from './apply-kind.js';
 
 /** The failover settings. They always exist, so they are only updated. */
-export const redundancy: ApplyKind = {
+const settings: ApplyKind = {
   isTagged: false,
   naming: { pointer: '', example: '' },
   identityOf: () => '',
   changeOf: (body) => without(body, 'name'),
-  documentOf: (_identity, { spec, revision }) => (revision === 0 ? null : { spec: stated(spec) }),
+  documentOf: (_identity, { spec }) => ({ spec }),
   read: async (session) => {
     const seen = await readable(session, 'redundancy', async () => [
       unwrap(await session.api.GET('/api/v1/redundancy')).body,
     ]);
-    return new Map(seen.map((settings) => ['', toPresent(settings)]));
+    return new Map(seen.map((view) => ['', toPresent(view)]));
   },
 };
+
+export const redundancy = withUnsetFields(
+  { tieBreaker: null, usesVirtualMac: false, checksRouter: false, movableAddresses: [] },
+  settings,
+);

@@ -1,8 +1,9 @@
+import { phpSettings } from '#libs/contracts';
 import { readDomain, toHostName } from '#libs/sites';
 import { listAll, type ListQuery } from '../../lookup.js';
 import { isJson, type Json, part, without } from '../kinds.js';
 import { toPresent } from '../present-object.js';
-import { type ApplyKind, fixedNameKind, readable, stated } from './apply-kind.js';
+import { type ApplyKind, fixedNameKind, readable, withNulls } from './apply-kind.js';
 
 /** A site that is suspended only with its account counts as active, or a document would suspend it for good. */
 const readSites: ApplyKind['read'] = async (session) => {
@@ -29,11 +30,13 @@ export const site: ApplyKind = {
       ...(body['spec'] === undefined ? {} : { spec: { ...spec, ...read, ...withStoredHost(spec) } }),
     };
   },
-  setsMore: (change) => typeof part(part(change, 'spec'), 'certificate')['key'] === 'string',
   documentOf: (_identity, { name, spec: seen }) => {
     const { certificate, ...spec } = seen;
-    const shown = isJson(certificate) ? { certificate: without(certificate, 'key') } : {};
-    return { name, spec: { ...stated(spec), ...shown } };
+    const shown = {
+      phpSettings: withNulls(Object.keys(phpSettings.shape), part(spec, 'phpSettings')),
+      certificate: isJson(certificate) ? without(certificate, 'key') : null,
+    };
+    return { name, spec: { ...spec, ...shown } };
   },
 };
 

@@ -1,15 +1,30 @@
 import { unwrap } from '#libs/api-client';
+import { httpReceipts, transportShapeOf } from '#libs/contracts';
 import { kindOf } from '#libs/kinds';
 import { listAll } from '../../lookup.js';
-import { isJson, without } from '../kinds.js';
+import { isJson, part, without } from '../kinds.js';
 import { toPresent } from '../present-object.js';
-import { type ApplyKind, namedKind, readable, stated } from './apply-kind.js';
+import { type ApplyKind, namedKind, readable, withNulls, withUnsetFields } from './apply-kind.js';
 import { describedKind } from './described.js';
 
 /** Passwords are never exported. A document without a password keeps the current password. */
-export const smsAccount: ApplyKind = {
-  ...describedKind(kindOf('sms-account')),
-  setsMore: (change) => isJson(change['spec']) && typeof change['spec']['password'] === 'string',
+export const smsAccount = withUnsetFields(
+  { compatibleApis: [], callbackHosts: [], httpPort: null, alphabet: 'gsm', allowsShortCodes: false },
+  describedKind(kindOf('sms-account')),
+);
+
+const link = withUnsetFields({ country: null }, describedKind(kindOf('sms-link')));
+
+export const smsLink: ApplyKind = {
+  ...link,
+  documentOf: (identity, object, present) => {
+    const shown = part(object.spec, 'transport');
+    const transport = withNulls(Object.keys(transportShapeOf(shown['kind'])), shown);
+    const { receipts } = transport;
+    const complete = isJson(receipts) ? { receipts: withNulls(Object.keys(httpReceipts.shape), receipts) } : {};
+    const spec = { ...object.spec, transport: { ...transport, ...complete } };
+    return link.documentOf(identity, { ...object, spec }, present);
+  },
 };
 
 /** The list response omits the phone numbers, so each block list is fetched separately. */
@@ -29,16 +44,18 @@ export const smsBlockList: ApplyKind = {
 };
 
 /** These settings always exist, so they are only updated. */
-export const smsSettings: ApplyKind = {
+const settings: ApplyKind = {
   isTagged: false,
   naming: { pointer: '', example: '' },
   identityOf: () => '',
   changeOf: (body) => without(body, 'name'),
-  documentOf: (_identity, { spec }) => ({ spec: stated(spec) }),
+  documentOf: (_identity, { spec }) => ({ spec }),
   read: async (session) => {
     const seen = await readable(session, 'sms-settings', async () => [
       unwrap(await session.api.GET('/api/v1/sms/settings')).body,
     ]);
-    return new Map(seen.map((settings) => ['', toPresent(settings)]));
+    return new Map(seen.map((view) => ['', toPresent(view)]));
   },
 };
+
+export const smsSettings = withUnsetFields({ certificate: null }, settings);

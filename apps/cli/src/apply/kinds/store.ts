@@ -1,6 +1,6 @@
 import { part, without } from '../kinds.js';
 import { namedNode, withStoreNodes } from '../node-names.js';
-import { type ApplyKind, fixedNameKind, listed, stated } from './apply-kind.js';
+import { type ApplyKind, fixedNameKind, listed } from './apply-kind.js';
 
 /** Shared storage. Values that the manager assigns, such as the fsid of a store on a node, are not exported. */
 export const store: ApplyKind = {
@@ -9,7 +9,7 @@ export const store: ApplyKind = {
   documentOf: (_identity, { name, spec: seen }, present) => {
     const { nodeId, fsid, isDefault, ...spec } = seen;
     const own = spec['kind'] === 'external' ? { ...spec, fsid } : { ...spec, nodeId };
-    const body = { name, spec: { ...stated(own), ...(isDefault === true ? { isDefault } : {}) } };
+    const body = { name, spec: { ...own, ...(isDefault === true ? { isDefault } : {}) } };
     return withStoreNodes(body, (id) => namedNode(id, present));
   },
   changeOf: (body) => ({

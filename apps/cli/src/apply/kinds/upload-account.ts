@@ -17,5 +17,4 @@ function withStoredKeys(body: Json): Json {
 export const uploadAccount: ApplyKind = {
   ...describedKind(kindOf('upload-account')),
   changeOf: (body) => withStoredKeys(without(body, 'site')),
-  setsMore: (change) => typeof part(change, 'spec')['password'] === 'string',
 };

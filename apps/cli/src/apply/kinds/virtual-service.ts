@@ -2,9 +2,11 @@ import { type Json, part, without } from '../kinds.js';
 import { namedNode } from '../node-names.js';
 import type { PresentState } from '../present-state.js';
 import type { PresentObject } from '../present-object.js';
-import { type ApplyKind, listed, namedKind, stated } from './apply-kind.js';
+import { type ApplyKind, listed, namedKind } from './apply-kind.js';
 
 const POLICY_FIELDS = ['scheduler', 'persistence', 'health', 'pool'];
+/** Each kind of service has only some of them. */
+const IDENTIFYING_FIELDS = ['protocol', 'address', 'port', 'mark', 'addresses', 'ports'];
 
 export const virtualService: ApplyKind = {
   ...namedKind(
@@ -13,6 +15,8 @@ export const virtualService: ApplyKind = {
       (session) => (query) => session.api.GET('/api/v1/virtual-services', { params: { query } }),
     ),
   ),
+  // A new service overrides exactly the settings that its document gives.
+  creationOf: (body) => ({ ...body, spec: without(part(body, 'spec'), 'overrides') }),
   // Setting a field that the service inherited from its policy creates an override, even if the value is the same.
   setsMore: (change, { spec }) => {
     const overrides = Array.isArray(spec['overrides']) ? (spec['overrides'] as unknown[]) : [];
@@ -37,22 +41,13 @@ function serviceSpec({ spec }: PresentObject, present: PresentState): Json {
     rest['kind'] === 'firewall-mark'
       ? []
       : ['family', 'kind', ...(Array.isArray(rest['addresses']) ? ['address'] : [])];
-  const directors = Array.isArray(directorIds)
-    ? { directorIds: directorIds.map((id: unknown) => namedNode(id, present)) }
-    : {};
-  const shown = stated(without(rest, ...inherited, ...flags, ...names));
-  // Keep an explicit null, because it turns off persistence that the policy may turn on.
-  const off = own.includes('persistence') && rest['persistence'] === null ? { persistence: null } : {};
-  return { ...shown, ...off, ...directors };
+  const unused = IDENTIFYING_FIELDS.filter((field) => rest[field] === null);
+  const directors = Array.isArray(directorIds) ? directorIds.map((id: unknown) => namedNode(id, present)) : null;
+  return { ...without(rest, ...inherited, ...flags, ...names, ...unused), overrides: own, directorIds: directors };
 }
 
-function serversOf({ realServers }: PresentObject, present: PresentState): Json[] {
-  return realServers.map(({ tags, spec }) => {
-    const { nodeId, ...rest } = spec;
-    const node = namedNode(nodeId, present);
-    return {
-      ...(tags.length > 0 ? { tags } : {}),
-      spec: { ...stated(rest), ...(node === null ? {} : { nodeId: node }) },
-    };
-  });
-}
+const serversOf = ({ realServers }: PresentObject, present: PresentState): Json[] =>
+  realServers.map(({ tags, spec: { nodeId, ...spec } }) => ({
+    tags,
+    spec: nodeId === null ? spec : { ...spec, nodeId: namedNode(nodeId, present) },
+  }));

@@ -1,4 +1,5 @@
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
+import { joinNames } from '#libs/domain';
 import { asControlledChange, describeOutcome, secondsOf, type ControlledOptions } from '../../change.js';
 import { EXIT, OperationFailed, UsageError } from '../../exit-codes.js';
 import { readDocuments } from '../../apply/document.js';
@@ -12,6 +13,7 @@ import { EditRequests, type Preview, type SetAnswer } from '../../apply/preview.
 import { renderPreview } from '../../apply/render.js';
 import { documentsOf } from '../../apply/export.js';
 import { readSources } from '../../apply/sources.js';
+import { isResuming, keepSuspended } from '../../apply/suspensions.js';
 import { commaList, many } from '../../options.js';
 import type { Session, CliWorld, SessionOf } from '../../session.js';
 import { type EncodingOption, encodingOption, readEncodedText } from '../../text-file.js';
@@ -22,10 +24,13 @@ interface ApplyOptions extends ControlledOptions, EncodingOption {
   readonly prune?: boolean;
   readonly yes?: boolean;
   readonly exitCode?: boolean;
+  readonly updateSecrets?: boolean;
+  readonly suspended?: 'keep' | 'resume';
 }
 
 const SET = /^[a-zA-Z0-9._-]{1,40}$/;
 const TITLE_MAX = 200;
+const NAMED_AT_MOST = 10;
 
 /** Adds `apply` and `export`, which manage the cluster's configuration as YAML or JSON documents. */
 export function addApply(
@@ -39,6 +44,13 @@ export function addApply(
     .addOption(encodingOption())
     .option('--prune', 'delete objects that apply created in this --set and that are no longer in the documents')
     .option('--set <name>', 'name of the set that tracks the objects created by apply', 'default')
+    .option('--update-secrets', 'also give existing objects the secrets from the environment, such as passwordFrom')
+    .addOption(
+      new Option(
+        '--suspended <choice>',
+        'what to do with a suspended account, site or mailbox that the documents describe as active',
+      ).choices(['keep', 'resume']),
+    )
     .option('-y, --yes', 'do not ask for confirmation')
     .option('--exit-code', 'with --dry-run: exit with status 9 if there are changes')
     .action(async (options: ApplyOptions, command: Command) => {
@@ -52,10 +64,16 @@ export function addApply(
       // object in the set.
       if (documents.length === 0) throw new UsageError(`No documents in ${sourceOf(options)}: nothing was changed.`);
       const present = await readPresent(session, kindsOf(documents, options.prune === true));
-      const plan = planOf(documents, present, { set: options.set, prune: options.prune === true });
+      const plan = planOf(documents, present, {
+        set: options.set,
+        prune: options.prune === true,
+        environment: world.environment,
+        updatesSecrets: options.updateSecrets === true,
+      });
+      const edits = options.suspended === 'keep' ? plan.edits.map(keepSuspended) : plan.edits;
       const title = `Apply ${options.filename.join(', ')}`.slice(0, TITLE_MAX);
       const requests = new EditRequests(session, world.environment, title, options);
-      const preview = await requests.preview(plan);
+      const preview = await requests.preview({ ...plan, edits });
       if (preview.edits.length === 0) {
         session.printer.text(null, documentOf(preview, null));
         session.printer.note('The cluster already matches the documents; nothing was changed.');
@@ -71,6 +89,7 @@ export function addApply(
           throw new OperationFailed('The cluster differs from the documents.', undefined, EXIT.differs);
         return;
       }
+      if (options.suspended === undefined) refuseResuming(preview);
       await confirmApply(options, world);
       await finish(session, preview, await requests.execute(preview.edits.map(({ edit }) => edit)), options);
     });
@@ -106,6 +125,16 @@ function namesOf(present: PresentState): (id: string) => string {
   for (const { id, name } of present.nodes) names.set(id, name);
   for (const [, { id, name }] of present.all('policy')) names.set(id, name);
   return (id) => names.get(id) ?? id;
+}
+
+function refuseResuming({ edits }: Preview): void {
+  const titles = edits.flatMap(({ edit }) => (isResuming(edit) ? [edit.title] : []));
+  if (titles.length === 0) return;
+  throw new OperationFailed(
+    `Nothing was changed, because the documents would resume ${joinNames(titles, NAMED_AT_MOST)}.`,
+    'Add --suspended keep to apply only the other changes, or --suspended resume.',
+    EXIT.refused,
+  );
 }
 
 async function confirmApply({ yes, filename }: ApplyOptions, { prompt }: Pick<CliWorld, 'prompt'>): Promise<void> {

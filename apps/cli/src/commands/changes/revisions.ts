@@ -81,7 +81,7 @@ export function addRevisions(program: Command, sessionOf: SessionOf): void {
 
   for (const [verb, description] of [
     ['restore', 'restore the whole configuration of a revision'],
-    ['undo', 'undo one revision, unless a newer revision changed the same objects'],
+    ['undo', 'undo one revision, unless the same objects have changed since'],
   ] as const) {
     asControlledChange(noun.command(verb).argument('<number>', 'revision number', wholeNumber))
       .description(description)
@@ -92,7 +92,9 @@ export function addRevisions(program: Command, sessionOf: SessionOf): void {
           verb === 'restore'
             ? await session.api.POST('/api/v1/revisions/{number}/restore', { params })
             : await session.api.POST('/api/v1/revisions/{number}/undo', { params });
-        await reportChange(session, unwrap(answer).body, options);
+        const { body } = unwrap(answer);
+        for (const { text } of body.object?.effects ?? []) session.printer.note(text);
+        await reportChange(session, body, options);
       });
   }
 
