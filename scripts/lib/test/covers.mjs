@@ -22,6 +22,12 @@ export const E2E_COVERS = {
   'test/e2e/mail': manager('site-imports/mail'),
   'test/e2e/redundancy/package-repository.e2e-spec.ts': [...manager('nodes/packages'), 'libs/host/src/system'],
   'test/e2e/releases': ['test/releases', 'scripts/lib/release', ...manager('manager-backup'), ...cli('apply')],
+  'test/e2e/rules': [
+    'libs/kinds',
+    'scripts/lib/release/cluster.yaml',
+    ...manager('changes', 'platform/documentation'),
+    ...cli('apply'),
+  ],
   'test/e2e/setup': [
     ...manager('setup', 'manager-backup', 'cluster-recovery', 'doctor', 'installation'),
     'libs/installation',

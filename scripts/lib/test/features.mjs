@@ -75,7 +75,7 @@ export const INFRASTRUCTURE = {
   ],
   'apps/cli/src/commands': [],
   'apps/panel/src/pages': [],
-  'test/e2e': ['api', 'harness', 'platform', 'releases', 'setup'],
+  'test/e2e': ['api', 'harness', 'platform', 'releases', 'rules', 'setup'],
   'test/browser': ['harness', 'panel'],
   'test/scenarios': ['demonstration', 'panel', 'programs', 'runner', 'simulated', 'suites', 'support'],
 };

@@ -20,6 +20,8 @@ export const GATE_UNITS = [
   // Every route with every role, and one customer against another
   'test/e2e/access/roles.e2e-spec.ts',
   'test/e2e/access/customers.e2e-spec.ts',
+  // One field of every kind: a patch, its undo, and its repair by apply
+  'test/e2e/rules/some-fields.e2e-spec.ts',
   // A join of real agents
   'test/e2e/nodes/cluster.e2e-spec.ts',
   // One pass through the panel

@@ -1,12 +1,9 @@
-import { execFileSync } from 'node:child_process';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { MachineState } from '#libs/contracts';
 import { SiteCertificateWatch } from '../../../apps/manager/src/https/site-certificates.js';
 import { newestDocuments } from '../harness/documents.js';
 import { problemOf } from '../harness/api-client.js';
+import { makeCertificatePair } from '../harness/certificate-pair.js';
 import { QueryCount } from '../harness/query-count.js';
 import { TestCluster } from '../harness/cluster.js';
 
@@ -32,7 +29,6 @@ interface Answer {
 }
 
 let cluster: TestCluster;
-let folder: string;
 
 const create = async (domains: string[], spec: object = {}, more: object = {}): Promise<Answer> => {
   const answer = await cluster.admin.post('/sites', { ...more, spec: { domains, ...spec } });
@@ -47,24 +43,9 @@ const folderOf = async (name: string): Promise<object | undefined> =>
   (await documentOf(FILER)).sections?.stores?.[0]?.folders.find((one) => one.name === name);
 
 /** Creates a self-signed certificate for these names. */
-const pairFor = (...names: string[]): Promise<{ chain: string; key: string }> => pairForDays(30, names);
-
-async function pairForDays(days: number, names: readonly string[]): Promise<{ chain: string; key: string }> {
-  const [key, chain] = ['key.pem', 'chain.pem'].map((name) => join(folder, name)) as [string, string];
-  const subject = names.map((name) => `DNS:${name}`).join(',');
-  const made = ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes', '-days', `${days}`];
-  execFileSync(
-    'openssl',
-    [...made, '-subj', '/CN=test', '-addext', `subjectAltName=${subject}`, '-keyout', key, '-out', chain],
-    {
-      stdio: 'ignore',
-    },
-  );
-  return { chain: await readFile(chain, 'utf8'), key: await readFile(key, 'utf8') };
-}
+const pairFor = (...names: string[]) => makeCertificatePair(30, names);
 
 beforeAll(async () => {
-  folder = await mkdtemp(join(tmpdir(), 'sites-'));
   cluster = await TestCluster.startWithNodes([
     { id: DIRECTOR, name: 'director-1', role: 'director', address: '10.77.0.11' },
     { id: FILER, name: 'filer-1', role: 'storage', address: '10.77.0.30' },
@@ -76,7 +57,6 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await cluster.stop();
-  await rm(folder, { recursive: true });
 });
 
 describe('sites', () => {
@@ -155,7 +135,7 @@ describe('sites', () => {
   });
 
   it('show a matching certificate, and store its key encrypted', async () => {
-    const pair = await pairFor('secure.example', 'www.secure.example');
+    const pair = pairFor('secure.example', 'www.secure.example');
     const { object } = await create(['secure.example'], { certificate: { ...pair, redirect: true } });
     expect(object).toMatchObject({
       spec: { certificate: { key: null, redirect: true } },
@@ -170,7 +150,7 @@ describe('sites', () => {
     expect(problemOf(other).errors).toMatchObject([
       { pointer: '/spec/certificate/chain', message: 'is not valid for b.example' },
     ]);
-    const stranger = { chain: pair.chain, key: (await pairFor('secure.example')).key };
+    const stranger = { chain: pair.chain, key: pairFor('secure.example').key };
     const wrong = await cluster.admin.patch(`/sites/${object.id}`, { spec: { certificate: stranger } });
     expect(problemOf(wrong).errors).toMatchObject([{ pointer: '/spec/certificate/key' }]);
     const everything = await cluster.database.rows<{ text: string }>(
@@ -206,11 +186,11 @@ describe('sites', () => {
       return items.filter(({ code }) => code === 'site-certificate').map(({ message }) => message);
     };
     const names = ['ending.example', 'www.ending.example'];
-    const { object } = await create(['ending.example'], { certificate: await pairForDays(5, names) });
+    const { object } = await create(['ending.example'], { certificate: makeCertificatePair(5, names) });
     expect(await said()).toEqual([
       expect.stringMatching(/^The certificate of the site ending.example expires in [45] days, on /),
     ]);
-    const other = { spec: { certificate: await pairForDays(90, names) } };
+    const other = { spec: { certificate: makeCertificatePair(90, names) } };
     expect((await cluster.admin.patch(`/sites/${object.id}`, other)).status).toBe(202);
     expect(await said()).toEqual([]);
   });

@@ -1,0 +1,3 @@
+import { walkFields } from './support/walk-fields.js';
+
+await walkFields(Infinity);
