@@ -157,8 +157,12 @@ describe('SMS dispatch', () => {
     await field('Phone').fill('+44 7700 900123');
     await field('Text').fill('Your code is 1234 ✓');
     await page.getByText('These characters reduce how much text fits in a message: ✓').waitFor();
-    await dialog().getByRole('button', { name: 'Send a message' }).click();
+    // Both clicks come before the next render, as on a busy computer.
+    await dialog()
+      .getByRole('button', { name: 'Send a message' })
+      .evaluate((submit: { click: () => void }) => [submit.click(), submit.click()]);
     await page.getByRole('heading', { name: '+447700900123' }).waitFor();
+    expect(await cluster.database.rows(`SELECT FROM sms.message WHERE recipient LIKE '%447700900123'`)).toHaveLength(1);
     const id = new URL(page.url()).pathname.split('/').at(-1) ?? '';
     await bringTo(cluster.database, id, 'uncertain', {
       machineId: SECOND,

@@ -1,5 +1,6 @@
 import createClient from 'openapi-fetch';
 import { problemFrom, type paths } from '#libs/api-client/browser';
+import { actingOnce } from './act-once.js';
 import { isShared, Outdated, OUTDATED, type Shared } from './outdated.js';
 import { localise } from './sentences.js';
 
@@ -36,11 +37,13 @@ export function holdRequests(isToBeHeld: boolean): void {
 
 const isOfSession = ({ url }: Request): boolean => new URL(url).pathname.startsWith('/api/v1/sessions');
 
+const sendChange = actingOnce((request) => fetch(request));
+
 const send = (request: Request): Promise<Response> => {
   if (isHeld && !isOfSession(request)) return Promise.resolve(Response.json({ code: ENDED }, { status: 401 }));
   return request.method === 'GET'
     ? fetch(request, { signal: AbortSignal.any([request.signal, reads.signal]) })
-    : fetch(request);
+    : sendChange(request);
 };
 
 /** The client for the public API on this page's origin. The panel uses nothing that an API token cannot use. */
@@ -57,7 +60,6 @@ api.use({
     request.headers.append('prefer', 'owner-wording');
     if (request.method === 'GET') return request;
     if (csrfToken !== null) request.headers.set('x-csrf-token', csrfToken);
-    if (request.method === 'POST') request.headers.set('idempotency-key', crypto.randomUUID());
     return request;
   },
 });

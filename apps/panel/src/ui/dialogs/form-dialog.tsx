@@ -9,7 +9,16 @@ import {
   ModalHeader,
 } from '@patternfly/react-core';
 import { useMutation } from '@tanstack/react-query';
-import { useEffect, useId, useState, type ReactElement, type ReactNode, type SyntheticEvent } from 'react';
+import {
+  useCallback,
+  useEffect,
+  useId,
+  useRef,
+  useState,
+  type ReactElement,
+  type ReactNode,
+  type SyntheticEvent,
+} from 'react';
 import { ApiProblem, type ProblemFault } from '#libs/api-client/browser';
 import { Outdated } from '../../api/outdated.js';
 import { texts } from '../../texts/index.js';
@@ -85,13 +94,26 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
   } = props;
   const id = useId();
   const [labels] = useState(() => new Map<string, string>());
+  // `isPending` changes only at the next render, which is too late for the second click of a double click.
+  const isSending = useRef(false);
   const { mutate, reset, error, isPending } = useMutation({
+    onSettled: () => {
+      isSending.current = false;
+    },
     mutationFn: (over: ApiProblem | null) => send({ over, dryRun: false }),
     onSuccess: (answer) => {
       onDone?.(answer);
       if (props.staysOpen !== true) onClose();
     },
   });
+  const sendOnce = useCallback(
+    (over: ApiProblem | null): void => {
+      if (isSending.current) return;
+      isSending.current = true;
+      mutate(over);
+    },
+    [mutate],
+  );
   const { trial } = props;
   // A new dry run replaces the field errors of the last submission.
   const checks = useFieldChecks(trial && (() => trial(TRIED)), () => faultsOf(error).length > 0 && reset());
@@ -109,14 +131,14 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
     event.preventDefault();
     if (!isFit || isPending) return;
     checks.onSubmit();
-    if (isReady) mutate(null);
+    if (isReady) sendOnce(null);
     else setTaken(true);
   };
   useEffect(() => {
     if (!isTaken) return;
     if (isReady || !isFit) setTaken(false);
-    if (isReady && isFit) mutate(null);
-  }, [isTaken, isReady, isFit, mutate]);
+    if (isReady && isFit) sendOnce(null);
+  }, [isTaken, isReady, isFit, sendOnce]);
   const mayInsist =
     error instanceof ApiProblem && insist?.codes.includes(error.code) === true && (insist.only?.(error) ?? true);
   const isOvertaken = mayInsist && error instanceof Outdated;
@@ -174,7 +196,7 @@ export function FormDialog<A>(props: FormDialogProps<A>): ReactElement {
           <Button
             variant={isOvertaken && !isDanger ? 'primary' : 'danger'}
             isDisabled={!isFit || !isReady || isPending}
-            onClick={() => mutate(error)}
+            onClick={() => sendOnce(error)}
           >
             {typeof insist.text === 'string' ? insist.text : insist.text(error.code)}
           </Button>

@@ -1,0 +1,40 @@
+/** After this time, the same request is a new wish, even if the former one never got an answer. */
+const REPEAT_WITHIN_MS = 600_000;
+
+interface Attempt {
+  readonly idempotencyKey: string;
+  readonly startedAt: number;
+  /** Null if the connection failed, so that nobody knows whether the manager has acted. */
+  readonly answer: Promise<Response> | null;
+}
+
+type Send = (request: Request) => Promise<Response>;
+
+/**
+ * Makes a repeated request act once. A double click shares the answer of the first click, and a request that is sent
+ * again after a lost answer has the same idempotency key.
+ */
+export function actingOnce(send: Send): Send {
+  const attempts = new Map<string, Attempt>();
+  return async (request) => {
+    const isJson = request.headers.get('content-type')?.includes('json') ?? true;
+    const body = isJson ? await request.clone().text() : crypto.randomUUID();
+    const wish = JSON.stringify([request.method, request.url, request.headers.get('if-match'), body]);
+    const former = attempts.get(wish);
+    if (former?.answer) return (await former.answer).clone();
+
+    const isRepeated = former !== undefined && Date.now() - former.startedAt < REPEAT_WITHIN_MS;
+    const attempt = isRepeated ? former : { idempotencyKey: crypto.randomUUID(), startedAt: Date.now(), answer: null };
+    if (request.method === 'POST') request.headers.set('idempotency-key', attempt.idempotencyKey);
+    const answer = send(request);
+    attempts.set(wish, { ...attempt, answer });
+    try {
+      const response = await answer;
+      attempts.delete(wish);
+      return response.clone();
+    } catch (error) {
+      attempts.set(wish, { ...attempt, answer: null });
+      throw error;
+    }
+  };
+}
