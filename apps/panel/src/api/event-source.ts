@@ -1,5 +1,4 @@
 import type { Schemas } from '#libs/api-client/browser';
-import { abandonReads } from './client.js';
 
 /** All event names on the stream. `EventSource` delivers only the names that have a listener. */
 const TYPES: Readonly<Record<Schemas['EventType'], true>> = {
@@ -19,27 +18,31 @@ const RETRY_MS = 3_000;
  * The manager sends a heartbeat every 5 seconds. After this much silence the connection counts as dead, even if it is
  * still open.
  */
-const SILENCE_MS = 7_500;
+export const SILENCE_MS = 7_500;
 const POLL_MS = 1_000;
 
 export interface StreamListener {
   readonly onOpen: () => void;
+  readonly onAlive: () => void;
   readonly onEvent: () => void;
-  /** `heardAt` is the time of the last message from the manager, or null if there never was one. */
-  readonly onLost: (heardAt: number | null) => void;
+  /**
+   * `heardAt` is the time of the last message from the manager, or null if there never was one. `isDead` means that
+   * the connection fell silent without being closed.
+   */
+  readonly onLost: (heardAt: number | null, isDead: boolean) => void;
 }
 
 /**
  * Subscribes to the manager's events and reconnects after an error or a long silence. Returns a function that
  * unsubscribes.
  */
-export function subscribeToEvents({ onOpen, onEvent, onLost }: StreamListener): () => void {
+export function subscribeToEvents({ onOpen, onAlive, onEvent, onLost }: StreamListener): () => void {
   let source: EventSource;
   let retry: number | undefined;
   let heardAt: number | null = null;
   let connectedAt = 0;
-  const lose = (): void => {
-    onLost(heardAt);
+  const lose = (isDead: boolean): void => {
+    onLost(heardAt, isDead);
     if (source.readyState !== EventSource.CLOSED) return;
     // The browser does not reconnect a stream that was refused or closed.
     window.clearTimeout(retry);
@@ -55,8 +58,13 @@ export function subscribeToEvents({ onOpen, onEvent, onLost }: StreamListener): 
       markAlive();
       onOpen();
     };
-    source.onerror = lose;
-    for (const type of SIGNS_OF_LIFE) source.addEventListener(type, markAlive);
+    source.onerror = () => lose(false);
+    for (const type of SIGNS_OF_LIFE) {
+      source.addEventListener(type, () => {
+        markAlive();
+        onAlive();
+      });
+    }
     for (const type of Object.keys(TYPES)) {
       source.addEventListener(type, () => {
         markAlive();
@@ -66,8 +74,7 @@ export function subscribeToEvents({ onOpen, onEvent, onLost }: StreamListener): 
   };
   const giveUp = (): void => {
     source.close();
-    abandonReads();
-    lose();
+    lose(true);
   };
   const silenceTimer = window.setInterval(() => {
     const quietMs = Date.now() - Math.max(heardAt ?? 0, connectedAt);

@@ -8,7 +8,7 @@ import {
   type ReactElement,
   type ReactNode,
 } from 'react';
-import { subscribeToEvents } from './event-source.js';
+import { subscribeToSharedEvents } from './shared-events.js';
 
 export type LiveState = 'connecting' | 'live' | 'lost';
 
@@ -49,12 +49,11 @@ export function LiveProvider({ children }: { children: ReactNode }): ReactElemen
   const [state, setState] = useState<LiveState>('connecting');
   const [lostAt, setLostAt] = useState<number | null>(null);
   const [isStale, setStale] = useState(false);
-  // A layout effect runs before the pages' effects. The stream is therefore requested before their data, and no event
-  // in between is missed.
+  // A layout effect runs before the pages' effects, so this tab listens before it requests their data.
   useLayoutEffect(() => {
     let pending: number | undefined;
     let isFirst = true;
-    const end = subscribeToEvents({
+    const end = subscribeToSharedEvents({
       onOpen: () => {
         setState('live');
         setLostAt(null);
