@@ -6,9 +6,10 @@ import { ConfirmDialog } from '../ui/dialogs/confirm-dialog.js';
 import { Loaded } from '../ui/page.js';
 import type { ChangeAnswer } from './edits.js';
 import { Impact, KernelSteps } from './plan.js';
-import { restore, undo, type Revision } from './revisions.js';
+import { type BackAnswer, restore, undo, type Revision } from './revisions.js';
 
 const t = texts.revisions;
+const EFFECTS_SHOWN = 200;
 
 interface BackDialogProps {
   readonly kind: 'undo' | 'restore';
@@ -17,7 +18,22 @@ interface BackDialogProps {
   readonly onClose: () => void;
 }
 
-/** Undoes or restores a revision, after showing the steps that the nodes would run. */
+function Effects({ effects }: Pick<BackAnswer, 'effects'>): ReactElement {
+  if (effects.length === 0) return <p>{t.noEffect}</p>;
+  const isLoss = effects.some(({ change }) => change === 'removed');
+  return (
+    <Alert variant={isLoss ? 'warning' : 'info'} isInline title={t.effects} component="h3">
+      <ul>
+        {effects.slice(0, EFFECTS_SHOWN).map(({ type, id, change, text }) => (
+          <li key={`${type} ${id}`}>{change === 'removed' ? <strong>{text}</strong> : text}</li>
+        ))}
+        {effects.length > EFFECTS_SHOWN && <li>{t.moreEffects(effects.length - EFFECTS_SHOWN)}</li>}
+      </ul>
+    </Alert>
+  );
+}
+
+/** Undoes or restores a revision, after saying what will change. */
 export function BackDialog({ kind, revision, onDone, onClose }: BackDialogProps): ReactElement {
   const act = kind === 'undo' ? undo : restore;
   const trial = useQuery({
@@ -37,7 +53,16 @@ export function BackDialog({ kind, revision, onDone, onClose }: BackDialogProps)
       send={({ over }) => act(revision.number, over !== null ? { confirmBlastRadius: true } : {})}
       onDone={onDone}
       onClose={onClose}
-      impact={<Loaded query={trial}>{({ impact }) => impact !== null && <Impact impact={impact} />}</Loaded>}
+      impact={
+        <Loaded query={trial}>
+          {({ effects, impact }) => (
+            <>
+              <Effects effects={effects} />
+              {impact !== null && impact.services.length > 0 && <Impact impact={impact} />}
+            </>
+          )}
+        </Loaded>
+      }
     >
       {trial.data?.hint !== undefined && <Alert isInline variant="info" component="p" title={trial.data.hint} />}
       {trial.data !== undefined && <KernelSteps plan={trial.data.plan ?? []} />}

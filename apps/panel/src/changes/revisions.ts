@@ -14,16 +14,28 @@ export const useRevisions = (limit: number, state?: Revision['state']): UseQuery
     refetchInterval: POLL_MS,
   });
 
-export const undo = (number: number, query: Control): Promise<ChangeAnswer> =>
+/** The answer to an undo or a restore. */
+export interface BackAnswer extends ChangeAnswer {
+  readonly effects: readonly Schemas['EffectView'][];
+}
+
+export const undo = (number: number, query: Control): Promise<BackAnswer> =>
   answerOf(api.POST('/api/v1/revisions/{number}/undo', { params: { path: { number }, query } })).then(withoutId);
 
-export const restore = (number: number, query: Control): Promise<ChangeAnswer> =>
+export const restore = (number: number, query: Control): Promise<BackAnswer> =>
   answerOf(api.POST('/api/v1/revisions/{number}/restore', { params: { path: { number }, query } })).then(withoutId);
 
 export const confirm = (number: number): Promise<Revision> =>
   answerOf(api.POST('/api/v1/revisions/{number}/confirm', { params: { path: { number } } }));
 
-const withoutId = (answer: Omit<ChangeAnswer, 'object'>): ChangeAnswer => ({ ...answer, object: null });
+const withoutId = ({
+  object,
+  ...answer
+}: Omit<ChangeAnswer, 'object'> & { readonly object: Schemas['RestoredView'] | null }): BackAnswer => ({
+  ...answer,
+  object: null,
+  effects: object?.effects ?? [],
+});
 
 /** Formats a field's value for display, leaving out unset parts. */
 export function shownValue(value: unknown): string {

@@ -71,12 +71,14 @@ function Differences({ from, to }: { from: number; to: number }): ReactElement {
 }
 
 function ComparisonDialog({ revision, onClose }: { revision: Revision; onClose: () => void }): ReactElement {
-  const { number, title } = revision;
+  const { number, title, stages } = revision;
   return (
     <Modal isOpen variant="large" onClose={onClose} aria-labelledby="compare-title" aria-describedby="compare-body">
       <ModalHeader title={title} labelId="compare-title" />
       <ModalBody id="compare-body" tabIndex={0}>
-        <Differences from={Math.max(0, number - 1)} to={number} />
+        {[...stages, number].map((stage) => (
+          <Differences key={stage} from={Math.max(0, stage - 1)} to={stage} />
+        ))}
       </ModalBody>
       <ModalFooter>
         <Button onClick={onClose}>{texts.common.close}</Button>
@@ -93,6 +95,9 @@ function State({ state }: { state: Revision['state'] }): ReactElement {
     </Label>
   );
 }
+
+const isUndoable = ({ number, state }: Revision): boolean =>
+  number > 0 && state !== 'undone' && state !== 'rolled-back';
 
 const COLUMNS: readonly Column<Revision>[] = [
   { heading: t.number, value: ({ number }) => String(number) },
@@ -135,7 +140,7 @@ export function RevisionsPage(): ReactElement {
     });
     return [
       { title: t.compare, onClick: () => setDialog({ kind: 'compare', revision }) },
-      ...(revision.number === 0 ? [] : [guarded(t.undo, 'undo')]),
+      ...(isUndoable(revision) ? [guarded(t.undo, 'undo')] : []),
       guarded(t.restore, 'restore'),
     ];
   };

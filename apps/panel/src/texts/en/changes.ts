@@ -157,6 +157,9 @@ export const changes = {
     changes: { added: 'added', removed: 'removed', changed: 'changed' },
     undo: 'Undo',
     undoTitle: (number: number) => `Undo revision ${number}?`,
+    effects: 'What will change',
+    moreEffects: (count: number) => `… and ${count} more`,
+    noEffect: 'Nothing will change.',
     restore: 'Restore',
     restoreTitle: (number: number) => `Restore the configuration of revision ${number}?`,
     states: {
