@@ -27,6 +27,12 @@ export const useTemplates = (): UseQueryResult<Schemas['ServiceTemplatesView']> 
     staleTime: Infinity,
   });
 
+export const usePolicies = (): UseQueryResult<{ items: Schemas['PolicyView'][] }> =>
+  useQuery({
+    queryKey: ['policies'],
+    queryFn: () => answerOf(api.GET('/api/v1/policies', { params: { query: { limit: 500 } } })),
+  });
+
 export const useSchedulers = (): UseQueryResult<Schemas['SchedulersView']> =>
   useQuery({ queryKey: ['schedulers'], queryFn: () => answerOf(api.GET('/api/v1/schedulers')) });
 

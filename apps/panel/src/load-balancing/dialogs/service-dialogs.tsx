@@ -3,14 +3,16 @@ import { useState, type ReactElement } from 'react';
 import { texts } from '../../texts/index.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { CheckForm } from '../checks/check-form.js';
-import { buildCheck, toCheckDraft, isValidCheck, NO_CHECK } from '../checks/checks.js';
+import { toCheckDraft, isValidCheck, NO_CHECK } from '../checks/checks.js';
 import { EditDialog } from '../../changes/edit-dialog.js';
 import type { Edit } from '../../changes/edits.js';
-import { PersistenceChoice, PolicyCards } from '../policy-choice.js';
+import { PolicyChoice, SchedulingFields, SettingSource } from '../balancing-fields.js';
+import { findPolicy } from '../inheritance.js';
 import { PoolForm } from '../checks/pool-form.js';
-import { isValidPool, toPoolDraft, buildPool } from '../checks/pool.js';
-import type { Service } from '../queries.js';
+import { isValidPool, toPoolDraft } from '../checks/pool.js';
+import { type Service, usePolicies } from '../queries.js';
 import { splitList, parsePorts, formatPorts } from '../ports.js';
+import { buildInheritableChanges, type InheritableDraft, toInheritableDraft } from './service-changes.js';
 
 const t = texts.service;
 
@@ -19,29 +21,32 @@ interface ServiceDialogProps {
   readonly onClose: () => void;
 }
 
-/** Edits a service's scheduler, persistence, health check and pool rules. Only changed fields are sent. */
+/** Edits a service's policy, scheduler, persistence, health check and pool rules. Only changed fields are sent. */
 export function EditService({ service: opened, onClose }: ServiceDialogProps): ReactElement {
   // Keep the service as it was when the form opened, so that a concurrent change by another user causes a conflict
   // instead of being overwritten.
   const [service] = useState(opened);
   const { spec } = service;
-  const [first] = spec.health.checks;
   const [tab, setTab] = useState<string | number>('general');
   const [name, setName] = useState(service.name);
   const [isEnabled, setEnabled] = useState(spec.enabled);
   const [ports, setPorts] = useState(formatPorts(spec.ports ?? []));
   const [addresses, setAddresses] = useState((spec.addresses ?? []).join(', '));
-  const [scheduler, setScheduler] = useState(spec.scheduler);
-  const [persistence, setPersistence] = useState(spec.persistence?.timeoutSeconds ?? 0);
+  const [draft, setDraft] = useState(toInheritableDraft(spec));
+  const change = (changed: Partial<InheritableDraft>): void => setDraft({ ...draft, ...changed });
+  const policies = usePolicies().data?.items ?? [];
+  const policy = findPolicy(policies, draft.policy);
+  // An inherited setting shows the value of the policy that is selected now.
+  const shown = {
+    health: (spec.overrides.includes('health') && draft.check !== null ? null : policy?.spec.health) ?? spec.health,
+    pool: (spec.overrides.includes('pool') && draft.pool !== null ? null : policy?.spec.pool) ?? spec.pool,
+  };
+  const [first] = shown.health.checks;
   const known = first === undefined ? NO_CHECK : toCheckDraft(first);
-  const [check, setCheck] = useState(known ?? NO_CHECK);
-  const [pool, setPool] = useState(toPoolDraft(spec.pool));
-  const oldPool = JSON.stringify(toPoolDraft(spec.pool));
+  const check = draft.check === null || draft.check === 'kept' ? (known ?? NO_CHECK) : draft.check;
+  const pool = draft.pool === null || draft.pool === 'kept' ? toPoolDraft(shown.pool) : draft.pool;
   const { wrong } = parsePorts(ports);
   const edit = (revision: number): Edit => {
-    const made = buildCheck(check);
-    const isCheckChanged = known !== null && JSON.stringify(check) !== JSON.stringify(known);
-    const checks = [...(made === null ? [] : [made]), ...spec.health.checks.slice(1)];
     return {
       resource: 'virtual-service',
       action: 'update',
@@ -53,12 +58,7 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
           ...(isEnabled === spec.enabled ? {} : { enabled: isEnabled }),
           ...(ports === formatPorts(spec.ports ?? []) ? {} : { ports: parsePorts(ports).ports }),
           ...(addresses === (spec.addresses ?? []).join(', ') ? {} : { addresses: splitList(addresses) }),
-          ...(scheduler === spec.scheduler ? {} : { scheduler }),
-          ...(persistence === (spec.persistence?.timeoutSeconds ?? 0)
-            ? {}
-            : { persistence: persistence === 0 ? null : { timeoutSeconds: persistence } }),
-          ...(isCheckChanged ? { health: { ...spec.health, checks } } : {}),
-          ...(JSON.stringify(pool) === oldPool ? {} : { pool: buildPool(pool, spec.pool) }),
+          ...buildInheritableChanges(draft, spec, shown),
         },
       },
     };
@@ -108,19 +108,35 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
         </Tab>
         <Tab eventKey="policy" title={<TabTitleText>{t.tabs.policy}</TabTitleText>}>
           <div className="stack">
-            <PolicyCards value={scheduler} onChange={setScheduler} />
-            <PersistenceChoice value={persistence} onChange={setPersistence} />
+            <PolicyChoice policies={policies} value={draft.policy} onChange={(next) => change({ policy: next })} />
+            <SchedulingFields value={draft} policy={policy} onChange={change} />
           </div>
         </Tab>
         <Tab eventKey="health" title={<TabTitleText>{t.tabs.health}</TabTitleText>}>
           <div className="stack">
-            {known === null ? <p>{t.unknownCheck}</p> : <CheckForm draft={check} onChange={setCheck} />}
-            {spec.health.checks.length > 1 && <p className="soft">{t.moreChecks(spec.health.checks.length - 1)}</p>}
+            <SettingSource
+              setting="health"
+              policy={policy}
+              isOwn={draft.check !== null}
+              onInherit={() => change({ check: null })}
+            />
+            {known === null ? (
+              <p>{t.unknownCheck}</p>
+            ) : (
+              <CheckForm draft={check} onChange={(next) => change({ check: next })} />
+            )}
+            {shown.health.checks.length > 1 && <p className="soft">{t.moreChecks(shown.health.checks.length - 1)}</p>}
           </div>
         </Tab>
         <Tab eventKey="pool" title={<TabTitleText>{t.tabs.pool}</TabTitleText>}>
           <div className="stack">
-            <PoolForm draft={pool} onChange={setPool} />
+            <SettingSource
+              setting="pool"
+              policy={policy}
+              isOwn={draft.pool !== null}
+              onInherit={() => change({ pool: null })}
+            />
+            <PoolForm draft={pool} onChange={(next) => change({ pool: next })} />
           </div>
         </Tab>
       </Tabs>

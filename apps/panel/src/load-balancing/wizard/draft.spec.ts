@@ -1,11 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import type { Schemas } from '#libs/api-client/browser';
 import { NO_CHECK } from '../checks/checks.js';
+import type { Policy } from '../inheritance.js';
 import {
   EMPTY_DRAFT,
   templateBody,
   findMissingInput,
   serviceBody,
+  withPolicy,
   withProtocol,
   withTemplate,
   type ServiceDraft,
@@ -26,6 +28,7 @@ const shop: ServiceDraft = {
   port: '80',
   address: '192.0.2.80',
   isNewAddress: true,
+  scheduler: 'wlc',
   persistence: 300,
   check: { ...NO_CHECK, kind: 'http', fields: { target: '/up' } },
   servers: [server, { ...server, nodeId: null, name: '10.0.0.9', weight: '1' }, { ...server, isEnabled: false }],
@@ -58,7 +61,8 @@ describe('withTemplate', () => {
 });
 
 describe('the default check for an unknown port', () => {
-  const checksOf = (draft: ServiceDraft): unknown[] => serviceBody(draft, true).spec.health?.checks ?? [];
+  const checksOf = (draft: ServiceDraft): unknown[] =>
+    serviceBody({ ...draft, isCheckChosen: true }, true).spec.health?.checks ?? [];
 
   it('is a TCP connection check, even if the user changes nothing', () => {
     expect(checksOf({ ...EMPTY_DRAFT, name: 'a', port: '7000', address: '192.0.2.80' })).toMatchObject([
@@ -106,6 +110,30 @@ describe('serviceBody', () => {
     expect(spec).toMatchObject({ kind: 'firewall-mark', mark: 7, family: 'ipv4' });
     expect(spec).not.toHaveProperty('address');
     expect(createAddress).toBeUndefined();
+  });
+});
+
+describe('a setting that the user has not touched', () => {
+  const untouched = { ...EMPTY_DRAFT, name: 'a', port: '7000', address: '192.0.2.80' };
+  const policyWith = (spec: object) =>
+    ({ spec: { scheduler: 'wlc', persistence: null, health: null, ...spec } }) as Policy;
+  const specOf = (draft: ServiceDraft, policy: Policy, isPaired = false) =>
+    serviceBody(withPolicy(draft, policy, isPaired), true).spec;
+
+  it('is left to the policy', () => {
+    const endpoint = { protocol: 'tcp', address: '192.0.2.80', port: 7000 };
+    expect(specOf(untouched, policyWith({}))).toEqual(endpoint);
+    expect(specOf(untouched, policyWith({}), true)).toEqual(endpoint);
+    expect(specOf({ ...untouched, policy: 'sticky' }, policyWith({}))).toEqual({ ...endpoint, policy: 'sticky' });
+    expect(asCommands({ ...untouched, policy: 'sticky' }, true)).toMatch(/:7000 --policy sticky$/);
+  });
+
+  it("is the template's check only if the policy has none", () => {
+    const fromTemplate = { ...untouched, check: shop.check };
+    const checking = policyWith({ health: { checks: [{ kind: 'tcp' }] } });
+    expect(specOf(fromTemplate, policyWith({})).health).toMatchObject({ checks: [{ kind: 'http' }] });
+    expect(specOf(fromTemplate, checking)).not.toHaveProperty('health');
+    expect(specOf({ ...fromTemplate, isCheckChosen: true }, checking)).toHaveProperty('health');
   });
 });
 

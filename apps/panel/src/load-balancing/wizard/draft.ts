@@ -1,5 +1,6 @@
 import type { Schemas } from '#libs/api-client/browser';
 import { buildCheck, toCheckDraft, isValidCheck, NO_CHECK, type CheckDraft } from '../checks/checks.js';
+import { type Balancing, persistenceOf, type Policy } from '../inheritance.js';
 import { splitList, parsePorts, formatPorts } from '../ports.js';
 
 type Template = Schemas['ServiceTemplateView'];
@@ -19,7 +20,7 @@ export interface ServerDraft {
 }
 
 /** The wizard's form state, as the user typed it. */
-export interface ServiceDraft {
+export interface ServiceDraft extends Balancing {
   readonly template: TemplateName;
   readonly name: string;
   readonly protocol: Protocol;
@@ -38,17 +39,21 @@ export interface ServiceDraft {
    * The addresses that the user chose to use although another host already has them, in the format of `addressesKey`.
    */
   readonly insistsOn: string | null;
-  readonly scheduler: Schemas['Scheduler'];
-  /** Until the user chooses a scheduler, the draft uses the one that suits the cluster. */
-  readonly isSchedulerChosen: boolean;
-  readonly schedulerFlags: readonly Schemas['SchedulerFlag'][];
-  readonly persistence: number;
   readonly check: CheckDraft;
+  /** Until the user changes the check, the checks of the policy take precedence over that of the template. */
+  readonly isCheckChosen: boolean;
+  /** What follows from the policy and the cluster; see `withPolicy`. */
+  readonly inheritedChecks: number | null;
+  readonly failoverScheduler: Schemas['Scheduler'] | null;
+  readonly schedulerFlags: readonly Schemas['SchedulerFlag'][];
   readonly servers: readonly ServerDraft[];
 }
 
 /** The default health check when only the protocol is known: a TCP connect for TCP, otherwise no check. */
 const defaultCheck = (protocol: Protocol): CheckDraft => (protocol === 'tcp' ? { ...NO_CHECK, kind: 'tcp' } : NO_CHECK);
+
+const hasDefaultCheck = ({ check, protocol }: ServiceDraft): boolean =>
+  JSON.stringify(check) === JSON.stringify(defaultCheck(protocol));
 
 export const EMPTY_DRAFT: ServiceDraft = {
   template: 'custom-port',
@@ -64,10 +69,13 @@ export const EMPTY_DRAFT: ServiceDraft = {
   chosenAddresses: [],
   newAddresses: '',
   insistsOn: null,
-  scheduler: 'wlc',
-  isSchedulerChosen: false,
+  policy: null,
+  scheduler: null,
+  persistence: null,
+  isCheckChosen: false,
+  inheritedChecks: null,
+  failoverScheduler: null,
   schedulerFlags: [],
-  persistence: 0,
   servers: [],
   check: defaultCheck('tcp'),
 };
@@ -103,25 +111,27 @@ export function withTemplate(
     protocol: filled.protocol ?? 'tcp',
     port: filled.port === undefined ? '' : String(filled.port),
     ports: formatPorts(filled.ports ?? []),
-    persistence: filled.persistence?.timeoutSeconds ?? 0,
+    persistence: filled.persistence?.timeoutSeconds ?? null,
+    isCheckChosen: false,
     check: (check === null ? null : toCheckDraft(check)) ?? plain,
   };
 }
 
 /** Changes the draft's protocol. A check that is still the default is replaced by the new protocol's default. */
 export function withProtocol(draft: ServiceDraft, protocol: Protocol): ServiceDraft {
-  const isPlain = JSON.stringify(draft.check) === JSON.stringify(defaultCheck(draft.protocol));
-  return { ...draft, protocol, ...(isPlain ? { check: defaultCheck(protocol) } : {}) };
+  return { ...draft, protocol, ...(hasDefaultCheck(draft) ? { check: defaultCheck(protocol) } : {}) };
 }
 
-/** When directors fail over to each other, defaults the scheduler to `mh` with the flags that the manager would set. */
-export function withFailoverDefaults(draft: ServiceDraft, isPaired: boolean): ServiceDraft {
-  const scheduler = isPaired && !draft.isSchedulerChosen ? 'mh' : draft.scheduler;
-  if (!isPaired || scheduler !== 'mh') return { ...draft, schedulerFlags: [] };
+/** Adds what the service will get from its policy, and from a cluster whose directors fail over to each other. */
+export function withPolicy(draft: ServiceDraft, policy: Policy | undefined, isPaired: boolean): ServiceDraft {
+  const isUnchosen = draft.scheduler === null && draft.policy === null && policy?.spec.scheduler === 'wlc';
+  const flags = persistenceOf(draft, policy) === 0 ? (['mh-fallback', 'mh-port'] as const) : (['mh-fallback'] as const);
   return {
     ...draft,
-    scheduler,
-    schedulerFlags: draft.persistence === 0 ? ['mh-fallback', 'mh-port'] : ['mh-fallback'],
+    failoverScheduler: isPaired && isUnchosen ? 'mh' : null,
+    schedulerFlags: isPaired && draft.scheduler === 'mh' ? flags : [],
+    inheritedChecks:
+      draft.isCheckChosen || draft.template === 'dns' ? null : (policy?.spec.health?.checks.length ?? null),
   };
 }
 
@@ -180,14 +190,23 @@ export const serverTarget = ({ nodeId, name, method, port }: ServerDraft): Schem
   ...(method === 'masquerading' && port !== '' ? { port: Number(port) } : {}),
 });
 
-function settingsOf(draft: ServiceDraft): Schemas['VirtualServiceSettings'] {
+/** Whether the request must name the check. Otherwise the service gets that of its policy, or the same by default. */
+function isCheckOwn(draft: ServiceDraft): boolean {
+  // The DNS template brings its own checks, one for the UDP service and one for the TCP service.
+  if (draft.template === 'dns' || draft.inheritedChecks !== null) return false;
+  return draft.isCheckChosen || isMultiPort(draft) || !hasDefaultCheck(draft);
+}
+
+/** Leaves out each setting that the service inherits. */
+export function settingsOf(draft: ServiceDraft): Schemas['VirtualServiceSettings'] {
+  const { policy, scheduler, schedulerFlags, persistence } = draft;
   const check = buildCheck(draft.check);
   return {
-    scheduler: draft.scheduler,
-    ...(draft.schedulerFlags.length === 0 ? {} : { schedulerFlags: [...draft.schedulerFlags] }),
-    persistence: draft.persistence === 0 ? null : { timeoutSeconds: draft.persistence },
-    // The DNS template brings its own checks, one for the UDP service and one for the TCP service.
-    ...(draft.template === 'dns' ? {} : { health: { checks: check === null ? [] : [check] } }),
+    ...(policy !== null && { policy }),
+    ...(scheduler !== null && { scheduler }),
+    ...(schedulerFlags.length > 0 && { schedulerFlags: [...schedulerFlags] }),
+    ...(persistence !== null && { persistence: persistence === 0 ? null : { timeoutSeconds: persistence } }),
+    ...(isCheckOwn(draft) && { health: { checks: check === null ? [] : [check] } }),
   };
 }
 

@@ -1,5 +1,4 @@
 import type { Schemas } from '#libs/api-client/browser';
-import { buildCheck } from '../checks/checks.js';
 import {
   addressesOf,
   addressOf,
@@ -10,6 +9,7 @@ import {
   templateBody,
   serverTarget,
   serviceBody,
+  settingsOf,
   type ServiceDraft,
 } from './draft.js';
 import { parsePorts } from '../ports.js';
@@ -26,24 +26,31 @@ function endpointArguments(draft: ServiceDraft): string[] {
   return [`${draft.protocol}/${bracketed(addressOf(draft))}:${draft.port}`];
 }
 
+function settingArguments(draft: ServiceDraft): string[] {
+  const { policy, scheduler, schedulerFlags, persistence, health } = settingsOf(draft);
+  const [check] = health?.checks ?? [];
+  const checkArguments = check === undefined ? ['--check', 'none'] : ['--check-spec', JSON.stringify(check)];
+  return [
+    ...(typeof policy === 'string' ? ['--policy', policy] : []),
+    ...(scheduler === undefined ? [] : ['--scheduler', scheduler]),
+    ...(schedulerFlags === undefined ? [] : ['--scheduler-flags', schedulerFlags.join()]),
+    ...(persistence === undefined ? [] : ['--persistence', String(persistence?.timeoutSeconds ?? 'off')]),
+    ...(health === undefined ? [] : checkArguments),
+  ];
+}
+
 /** Returns the equivalent CLI commands: one that adds the service, then one for each real server. */
 export function asCommands(draft: ServiceDraft, isEnabled: boolean): string | null {
   // The CLI creates only one service per command.
   if (createsSeveral(draft)) return null;
   const name = draft.name.trim();
-  const check = buildCheck(draft.check);
   const service = [
     'directorate',
     'virtual-services',
     'add',
     name,
     ...endpointArguments(draft),
-    '--scheduler',
-    draft.scheduler,
-    ...(draft.schedulerFlags.length === 0 ? [] : ['--scheduler-flags', draft.schedulerFlags.join()]),
-    '--persistence',
-    draft.persistence === 0 ? 'off' : String(draft.persistence),
-    ...(check === null ? ['--check', 'none'] : ['--check-spec', JSON.stringify(check)]),
+    ...settingArguments(draft),
     ...(hasNewAddress(draft) ? ['--create-address'] : []),
     ...(isEnabled ? [] : ['--disable']),
   ];

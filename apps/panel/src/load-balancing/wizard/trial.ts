@@ -18,7 +18,8 @@ export type TriedServer = Schemas['TriedServerView'];
 const MAX_SERVERS = 64;
 
 /** Whether the draft has a health check to test. */
-export const hasCheck = ({ template, check }: ServiceDraft): boolean => template === 'dns' || check.kind !== 'none';
+export const hasCheck = ({ template, check, inheritedChecks }: ServiceDraft): boolean =>
+  template === 'dns' || (inheritedChecks === null ? check.kind !== 'none' : inheritedChecks > 0);
 
 const DNS_CHECKS: Schemas['HealthCheckSpec'][] = [
   { kind: 'dns', name: 'udp', transport: 'udp', port: 53 },
@@ -48,9 +49,9 @@ export function trialBody(draft: ServiceDraft, servers: readonly ServerDraft[]):
 
 /** Identifies the settings that a trial result applies to. The result is discarded when any of them changes. */
 export function trialKey(draft: ServiceDraft): string {
-  const { kind, protocol, address, port, addresses, ports, mark, family, health } = trialBody(draft, []).spec;
+  const { kind, protocol, address, port, addresses, ports, mark, family, health, policy } = trialBody(draft, []).spec;
   const ownPorts = draft.servers.flatMap((server) => serverTarget(server).port ?? []);
-  return JSON.stringify([kind, protocol, address, port, addresses, ports, mark, family, health, ownPorts]);
+  return JSON.stringify([kind, protocol, address, port, addresses, ports, mark, family, health, policy, ownPorts]);
 }
 
 /** Returns the trial result of one server, or null if that server was not tested. */

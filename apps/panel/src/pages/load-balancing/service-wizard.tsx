@@ -8,9 +8,10 @@ import { CheckForm } from '../../load-balancing/checks/check-form.js';
 import { useChanges, useTrackOperation } from '../../changes/changes.js';
 import { withinOf } from '../../changes/edit-dialog.js';
 import { isTakenElsewhere } from '../../changes/insistence.js';
-import { PersistenceChoice, PolicyCards } from '../../load-balancing/policy-choice.js';
+import { PolicyChoice, SchedulingFields, SettingSource } from '../../load-balancing/balancing-fields.js';
+import { findPolicy, persistenceOf, type Policy } from '../../load-balancing/inheritance.js';
 import { parsePorts } from '../../load-balancing/ports.js';
-import { useSchedulers, useTemplates, useVirtualIps } from '../../load-balancing/queries.js';
+import { usePolicies, useSchedulers, useTemplates, useVirtualIps } from '../../load-balancing/queries.js';
 import { createServices } from '../../load-balancing/wizard/create.js';
 import {
   addressesKey,
@@ -22,7 +23,7 @@ import {
   serversOf,
   serviceBody,
   type ServiceDraft,
-  withFailoverDefaults,
+  withPolicy,
 } from '../../load-balancing/wizard/draft.js';
 import { Review } from '../../load-balancing/wizard/review.js';
 import { hasCheck } from '../../load-balancing/wizard/trial.js';
@@ -65,14 +66,47 @@ function findBlocker(draft: ServiceDraft, { error }: Preview): string | null {
   return error instanceof ApiProblem && error.status < 500 ? inFieldWords(error.message) : null;
 }
 
-function Health({ draft, onChange }: StepProps): ReactElement {
+function Health({ draft, policy, onChange }: StepProps & { readonly policy: Policy | undefined }): ReactElement {
   if (draft.template === 'dns') return <p>{t.dnsHealth}</p>;
+  const source = (policy?.spec.health ?? null) !== null && (
+    <SettingSource
+      setting="health"
+      policy={policy}
+      isOwn={draft.isCheckChosen}
+      onInherit={() => onChange({ ...draft, isCheckChosen: false })}
+    />
+  );
+  if (draft.inheritedChecks !== null) {
+    return (
+      <div className="stack">
+        {source}
+        <div>
+          <Button variant="secondary" onClick={() => onChange({ ...draft, isCheckChosen: true })}>
+            {texts.policies.override(texts.policies.settings.health)}
+          </Button>
+        </div>
+      </div>
+    );
+  }
   return (
     <>
+      {source}
       {isMultiPort(draft) && <p>{t.firstPort(parsePorts(draft.ports).ports[0] ?? '')}</p>}
-      <CheckForm draft={draft.check} onChange={(check) => onChange({ ...draft, check })} />
+      <CheckForm draft={draft.check} onChange={(check) => onChange({ ...draft, check, isCheckChosen: true })} />
     </>
   );
+}
+
+function summarizeScheduling(draft: ServiceDraft, policy: Policy | undefined): string {
+  const scheduler = draft.scheduler ?? draft.failoverScheduler ?? policy?.spec.scheduler ?? '';
+  const isInherited = (draft.scheduler ?? draft.failoverScheduler ?? draft.persistence) === null;
+  const source = isInherited ? ` (${texts.policies.fromPolicy(policy?.name ?? '')})` : '';
+  return `${scheduler}, ${texts.persistence.short(persistenceOf(draft, policy))}${source}`;
+}
+
+function summarizeHealth({ template, check, inheritedChecks }: ServiceDraft, policy: Policy | undefined): string {
+  if (inheritedChecks !== null) return texts.policies.fromPolicy(policy?.name ?? '');
+  return texts.checks.kinds[template === 'dns' ? 'dns' : check.kind];
 }
 
 interface FooterProps {
@@ -119,7 +153,7 @@ function Part({ title, children }: { title: string; children: ReactNode }): Reac
 }
 
 /** The single-page form for a new service. Rarely changed settings are collapsed, and the changes can be previewed. */
-function ServiceForm(): ReactElement {
+function ServiceForm({ policies }: { readonly policies: readonly Policy[] }): ReactElement {
   const navigate = useNavigate();
   const trackOperation = useTrackOperation();
   const { make, isCollecting } = useChanges();
@@ -133,7 +167,8 @@ function ServiceForm(): ReactElement {
   };
   const begun = asked === '' ? value : { ...value, address: asked, isNewAddress: false };
   const placed = withDefaultAddress(begun, useVirtualIps().data?.items);
-  const draft = withFailoverDefaults(placed, useSchedulers().data?.isPaired === true);
+  const policy = findPolicy(policies, placed.policy);
+  const draft = withPolicy(placed, policy, useSchedulers().data?.isPaired === true);
   const [within, setWithin] = useState(0);
   const [sent, setSent] = useState('');
   const { mutate, error, isPending } = useMutation({
@@ -188,6 +223,11 @@ function ServiceForm(): ReactElement {
           />
           <PortFields {...step} />
           <AddressStep {...step} />
+          <PolicyChoice
+            policies={policies}
+            value={draft.policy}
+            onChange={(name) => keep({ ...draft, policy: name })}
+          />
         </div>
         <OutsideNetworkWarning draft={draft} />
         <Part title={t.steps.who}>
@@ -195,21 +235,18 @@ function ServiceForm(): ReactElement {
         </Part>
         <Folded
           title={t.steps.how}
-          summary={`${draft.scheduler}, ${texts.persistence.short(draft.persistence)}`}
+          summary={summarizeScheduling(draft, policy)}
           isFaulty={isFaulty('scheduler') || isFaulty('persistence')}
         >
-          <PolicyCards
-            value={draft.scheduler}
-            onChange={(scheduler) => keep({ ...draft, scheduler, isSchedulerChosen: true })}
+          <SchedulingFields
+            value={draft}
+            policy={policy}
+            failoverScheduler={draft.failoverScheduler}
+            onChange={(change) => keep({ ...draft, ...change })}
           />
-          <PersistenceChoice value={draft.persistence} onChange={(persistence) => keep({ ...draft, persistence })} />
         </Folded>
-        <Folded
-          title={t.steps.health}
-          summary={draft.template === 'dns' ? texts.checks.kinds.dns : texts.checks.kinds[draft.check.kind]}
-          isFaulty={isFaulty('health')}
-        >
-          <Health {...step} />
+        <Folded title={t.steps.health} summary={summarizeHealth(draft, policy)} isFaulty={isFaulty('health')}>
+          <Health {...step} policy={policy} />
         </Folded>
         <Folded title={t.exact} summary={plan === null ? t.unknownYet : t.commands(commands)}>
           <Review draft={draft} plan={plan ?? []} within={within} onWithin={setWithin} />
@@ -241,10 +278,11 @@ function ServiceForm(): ReactElement {
   );
 }
 
-/** Renders the form only after the templates have loaded, so that no field moves under the pointer. */
+/** Renders the form only after the templates and policies have loaded, so that no field moves under the pointer. */
 export function ServiceWizardPage(): ReactElement {
   const may = useMay('services:write');
   const templates = useTemplates();
+  const policies = usePolicies();
   return (
     <Page
       title={t.title}
@@ -252,7 +290,9 @@ export function ServiceWizardPage(): ReactElement {
       above={<Breadcrumbs parent={{ to: '/services', text: texts.services.title }} here={t.title} />}
     >
       {may ? (
-        <Loaded query={templates}>{() => <ServiceForm />}</Loaded>
+        <Loaded query={templates}>
+          {() => <Loaded query={policies}>{({ items }) => <ServiceForm policies={items} />}</Loaded>}
+        </Loaded>
       ) : (
         <Closed scope="services:write" about={texts.services.about} />
       )}

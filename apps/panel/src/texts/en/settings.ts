@@ -156,6 +156,9 @@ export const settings = {
     makeDefault: 'Make default',
     defaultTitle: (name: string) => `Make ${name} the default?`,
     defaultWhy: 'Services without a policy of their own will use this policy.',
+    defaultChanges: (names: readonly string[]) =>
+      `This changes the running ${names.length === 1 ? 'service' : 'services'} ${names.join(', ')}.`,
+    defaultChangesNone: 'No running service changes.',
     edit: 'Edit',
     remove: 'Delete',
     removeTitle: (name: string) => `Delete ${name}?`,

@@ -1,12 +1,12 @@
 import { Card, CardBody, CardHeader, CardTitle, DescriptionList, Label } from '@patternfly/react-core';
 import { StarIcon } from '@patternfly/react-icons';
-import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
 import { ifMatch } from '../../../api/outdated.js';
 import { useRight } from '../../../api/rights.js';
 import { useTrackOperation } from '../../../changes/changes.js';
+import { usePolicies } from '../../../load-balancing/queries.js';
 import { texts } from '../../../texts/index.js';
 import { ActionButton } from '../../../ui/action-button.js';
 import { fieldWords } from '../../../ui/advice.js';
@@ -14,12 +14,12 @@ import { ConfirmDialog } from '../../../ui/dialogs/confirm-dialog.js';
 import { Loaded, Page } from '../../../ui/page.js';
 import { RowMenu, type RowAction } from '../../../ui/row-menu.js';
 import { span } from '../../../ui/time.js';
+import { MakeDefaultDialog } from './make-default-dialog.js';
 import { PolicyForm, type PolicyChange } from './policy-form.js';
 import { Fact } from '../../../ui/fact.js';
 
 type Policy = Schemas['PolicyView'];
 const t = texts.policyPage;
-const KEY = ['policies'];
 
 interface Asked {
   readonly kind: 'edit' | 'default' | 'remove';
@@ -97,21 +97,8 @@ function Dialog({
   switch (asked.kind) {
     case 'edit':
       return <PolicyForm policy={policy} onClose={onClose} onDone={onDone} />;
-    case 'default': {
-      const params = { header: { 'If-Match': '*' } };
-      const send = () => answerOf(api.PUT('/api/v1/policies/default', { params, body: { policy: name } }));
-      return (
-        <ConfirmDialog
-          title={t.defaultTitle(name)}
-          submit={t.makeDefault}
-          send={send}
-          onClose={onClose}
-          onDone={onDone}
-        >
-          <p>{t.defaultWhy}</p>
-        </ConfirmDialog>
-      );
-    }
+    case 'default':
+      return <MakeDefaultDialog name={name} onClose={onClose} onDone={onDone} />;
     case 'remove': {
       const params = { path: { id }, header: ifMatch({ revision }) };
       const send = () => answerOf(api.DELETE('/api/v1/policies/{id}', { params }));
@@ -135,10 +122,7 @@ export function PoliciesPage(): ReactElement {
   const trackOperation = useTrackOperation();
   const [isAdding, setAdding] = useState(false);
   const [asked, setAsked] = useState<Asked | null>(null);
-  const policies = useQuery({
-    queryKey: KEY,
-    queryFn: () => answerOf(api.GET('/api/v1/policies', { params: { query: { limit: 500 } } })),
-  });
+  const policies = usePolicies();
   const onDone = ({ operation }: PolicyChange): void => trackOperation(operation);
   const add = (
     <ActionButton scope="services:write" onClick={() => setAdding(true)}>

@@ -21,13 +21,13 @@ const t = texts.policies;
 /** The schedulers that most users need. The others are shown after one more click. */
 const COMMON: readonly Scheduler[] = ['wlc', 'lc', 'wrr', 'rr', 'mh', 'sh'];
 
-interface PolicyCardsProps {
+interface SchedulerCardsProps {
   readonly value: Scheduler;
   readonly onChange: (value: Scheduler) => void;
 }
 
 /** Lets the user choose a scheduler, with one card per scheduler that explains when to use it. */
-export function PolicyCards({ value, onChange }: PolicyCardsProps): ReactElement {
+export function SchedulerCards({ value, onChange }: SchedulerCardsProps): ReactElement {
   const schedulers = useSchedulers();
   const [isAll, setAll] = useState(false);
   return (
@@ -99,7 +99,7 @@ export function PersistenceChoice({ value, onChange }: PersistenceChoiceProps): 
   const [isOwn, setOwn] = useState(false);
   const isCustom = isOwn || (presets.length > 0 && !presets.some(({ seconds }) => seconds === value));
   return (
-    <fieldset className="plain">
+    <fieldset className="plain radios">
       <legend className="pf-v6-c-form__label-text">{texts.persistence.label}</legend>
       {presets.map(({ seconds, title, description }) => (
         <Radio
