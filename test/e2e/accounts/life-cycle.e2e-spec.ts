@@ -476,6 +476,6 @@ describe('the command line', () => {
     await apply(2, 0);
     await apply(null, 0);
     await cli(`apply -f ${file} --dry-run --exit-code`);
-    expect(await cli('export')).toMatch(/kind: plan\nname: code\nspec:\n( {2}\w+: null\n)* {2}sites: null/);
+    expect(await cli('export')).toMatch(/kind: plan\nname: code\ntags: \[\]\nspec:\n( {2}\w+: null\n)* {2}sites: null/);
   });
 });

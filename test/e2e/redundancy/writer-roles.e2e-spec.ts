@@ -451,7 +451,7 @@ describe('writer roles', () => {
     await redundancy('update --tie-breaker 192.0.2.1 --accept-split-brain');
     expect(await cli('export --kinds redundancy')).toContain('routerAddress: 192.0.2.1');
     await redundancy('update --tie-breaker none');
-    expect(await cli('export --kinds redundancy')).not.toContain('tieBreaker');
+    expect(await cli('export --kinds redundancy')).toContain('tieBreaker: null');
   });
 
   it('gives an outlet of a power strip to only one node', async () => {

@@ -21,11 +21,12 @@ export function documentsOf(present: PresentState, kinds: readonly Kind[]): Json
 function documentOf(kind: Kind, identity: string, object: PresentObject, present: PresentState): Json | null {
   const document = APPLY_KINDS[kind].documentOf(identity, object, present);
   if (document === null) return null;
-  const { name, ...rest } = document;
+  const { name, site, ...rest } = document;
   const tags = object.tags.filter((tag) => !MARK.test(tag));
   return {
     kind,
     ...(name === undefined ? {} : { name }),
+    ...(site === undefined ? {} : { site }),
     ...(APPLY_KINDS[kind].isTagged ? { tags } : {}),
     ...rest,
   };

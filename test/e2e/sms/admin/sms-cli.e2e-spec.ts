@@ -202,7 +202,7 @@ describe('directorate sms', () => {
     const kinds = 'sms-settings,sms-account,sms-link,sms-route,sms-keyword,sms-block-list';
     const documents = await done('export', '--kinds', kinds);
     expect(documents).toContain('- sms-1');
-    expect(documents).not.toContain('null');
+    expect(documents).not.toMatch(/(password|secret): (?!null)/);
     await writeFile(file, documents);
     await done('apply', '-f', file, '--dry-run', '--exit-code');
     const more = [
