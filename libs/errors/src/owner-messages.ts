@@ -36,7 +36,7 @@ const REQUEST_ERRORS: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   'unsupported-media-type',
 ]);
 
-/** The codes that tell the owner of a site more than that the request has failed. */
+/** The codes that show the owner of a site more than that the request has failed. */
 const CLUSTER_ERRORS: Readonly<Partial<Record<ErrorCode, string>>> = {
   'command-timeout': 'The server did not answer in time. Try again later, or ask your provider.',
   'node-busy': 'The server is busy with another task. Try again later.',

@@ -160,7 +160,10 @@ describe('SMS dispatch', () => {
     // Both clicks come before the next render, as on a busy computer.
     await dialog()
       .getByRole('button', { name: 'Send a message' })
-      .evaluate((submit: { click: () => void }) => [submit.click(), submit.click()]);
+      .evaluate((submit: { click: () => void }) => {
+        submit.click();
+        submit.click();
+      });
     await page.getByRole('heading', { name: '+447700900123' }).waitFor();
     expect(await cluster.database.rows(`SELECT FROM sms.message WHERE recipient LIKE '%447700900123'`)).toHaveLength(1);
     const id = new URL(page.url()).pathname.split('/').at(-1) ?? '';

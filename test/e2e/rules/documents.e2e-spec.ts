@@ -21,7 +21,7 @@ const SECRETS: Readonly<Record<string, (spec: Json) => Json>> = {
   ),
 };
 
-const UNCHANGED = { status: 0, out: '', err: expect.stringContaining('already matches') };
+const UNCHANGED = { status: 0, out: '', err: expect.stringContaining('already matches') as unknown };
 
 let sample: SampleCluster;
 
@@ -56,7 +56,9 @@ it('an export makes the same configuration in an empty cluster', async () => {
 
 it('documents that were written by hand change nothing the second time', async () => {
   const text = JSON.stringify((await readSampleDocuments()).flat());
-  const documents = JSON.parse(text.replaceAll(/"(password|secret|keySecret|eabHmacKey|receiptKey)":/g, '"$1From":'));
+  const documents = JSON.parse(
+    text.replaceAll(/"(password|secret|keySecret|eabHmacKey|receiptKey)":/g, '"$1From":'),
+  ) as Json[];
   expect(await sample.apply(documents, '--dry-run', '--exit-code')).toEqual(UNCHANGED);
 });
 

@@ -1,7 +1,14 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { requireAccepted } from '../harness/hosting-provider.js';
 import { type Json, readSampleDocuments, SampleCluster } from './support/sample-cluster.js';
-import { expectNodeDocuments, expectSame, readNewestRevision, readNodeDocuments, settle } from './support/snapshot.js';
+import {
+  expectNodeDocuments,
+  expectSame,
+  readNewestRevision,
+  readNodeDocuments,
+  settle,
+  undoRevision,
+} from './support/snapshot.js';
 import { locateSample, SUBJECTS } from './support/subjects.js';
 
 const OBJECTS = (await readSampleDocuments()).flat().flatMap((document) => {
@@ -30,12 +37,10 @@ async function expectUndoable(action: () => Promise<unknown>): Promise<void> {
   await action();
   await settle(sample);
   expect(await readNewestRevision(sample), 'one action is one revision').toBe(number);
-  const { status, text, body } = await sample.cluster.admin.post(`/revisions/${number}/undo`, {});
-  expect(status, text).toBe(202);
-  expect.soft(body.object.effects ?? [], 'the undo says what it changes').not.toEqual([]);
+  expect.soft((await undoRevision(sample, number)).effects, 'the undo says what it changes').not.toEqual([]);
   expectSame('the export', exported, await sample.export());
   await expectNodeDocuments('the nodes', sample, documents);
-  await requireAccepted(sample.cluster.admin.post(`/revisions/${number + 1}/undo`, {}));
+  await undoRevision(sample, number + 1);
 }
 
 describe('an undo takes back the creation of', () => {

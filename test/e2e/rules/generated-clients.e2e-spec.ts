@@ -41,7 +41,7 @@ describe('a client of @hey-api/openapi-ts with its zod plugin', () => {
       plugins: ['zod'],
       logs: { level: 'silent' },
     });
-    validators = await import(join(output, 'zod.gen.ts'));
+    validators = (await import(join(output, 'zod.gen.ts'))) as Record<string, ZodType>;
   });
 
   it.each(ROUTES)('adds no field to a patch of $route', ({ type, fields }) => {
@@ -54,7 +54,9 @@ describe('a client of @hey-api/openapi-ts with its zod plugin', () => {
     expect(valid).not.toEqual([]);
     // The client turns a 64-bit integer into a BigInt.
     const send = (body: unknown): unknown =>
-      JSON.parse(JSON.stringify(validator.parse(body), (_, one) => (typeof one === 'bigint' ? Number(one) : one)));
+      JSON.parse(
+        JSON.stringify(validator.parse(body), (_, one: unknown) => (typeof one === 'bigint' ? Number(one) : one)),
+      );
     expect(valid.map(send)).toEqual(valid);
   });
 
@@ -85,7 +87,7 @@ describe('a client of openapi-typescript', () => {
     const compiler = join(PROJECT, 'node_modules/typescript-native/bin/tsc');
     const errors = await promisify(execFile)(process.execPath, [compiler, '-p', directory]).then(
       () => '',
-      ({ stdout, message }: { stdout: string; message: string }) => stdout || message,
+      (error: unknown) => (error as { stdout?: string }).stdout || String(error),
     );
     expect(errors).toBe('');
   });

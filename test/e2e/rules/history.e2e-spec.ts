@@ -20,8 +20,8 @@ async function patch(route: string, name: string, spec: object): Promise<number>
 }
 
 async function preview(verb: 'undo' | 'restore', number: number): Promise<string[]> {
-  const { body } = await sample.cluster.admin.post(`/revisions/${number}/${verb}?dryRun=true`, {});
-  return (body.object as Schemas['RestoredView']).effects.map(({ text }) => text);
+  const answer = await sample.cluster.admin.post(`/revisions/${number}/${verb}?dryRun=true`, {});
+  return (answer.body as { object: Schemas['RestoredView'] }).object.effects.map(({ text }) => text);
 }
 
 it('undoes two changes of one object, as its refusal advises', async () => {
@@ -69,6 +69,6 @@ it('names the loss of a site before everything else that a restore does', async 
 
 it('names the real server in the title of its revision', async () => {
   await patch('/virtual-services/{id}/real-servers/{serverId}', 'shop/198.51.100.22:80', { weight: 9 });
-  const { items } = (await sample.cluster.admin.get('/revisions?limit=1')).body;
-  expect(items[0].title).toBe('shop on 198.51.100.22:80: weight 1 → 9');
+  const title = 'shop on 198.51.100.22:80: weight 1 → 9';
+  expect((await sample.cluster.admin.get('/revisions?limit=1')).body).toMatchObject({ items: [{ title }] });
 });

@@ -27,7 +27,7 @@ export interface PlanOptions {
   readonly prune: boolean;
   /** Holds the secrets that documents refer to. */
   readonly environment: Environment;
-  /** Whether existing objects get those secrets, too. Nobody can tell whether they have them already. */
+  /** Whether existing objects get those secrets, too. The API does not compare secrets. */
   readonly updatesSecrets: boolean;
 }
 

@@ -50,7 +50,10 @@ export function subscribeToSharedEvents({ onOpen, onEvent, onLost }: EventListen
 
   const holdStream = (signal: AbortSignal): Promise<void> =>
     new Promise((resolve) => {
-      if (signal.aborted) return resolve();
+      if (signal.aborted) {
+        resolve();
+        return;
+      }
       hasStream = true;
       const end = subscribeToEvents({
         onOpen: () => share({ type: 'open' }),

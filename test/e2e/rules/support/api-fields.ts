@@ -68,7 +68,7 @@ export function listFields(schema: Schema, name = ''): ApiField[] {
   );
 }
 
-/** Lists the fields of each variant, if `kind` tells the variants of the field apart. Otherwise the field itself. */
+/** Lists the fields of each variant, if `kind` selects among variants of the field. Otherwise the field itself. */
 export function listVariantFields(field: ApiField): ApiField[] {
   const selector = `${field.name}.kind`;
   const variants = (field.schema.oneOf ?? field.schema.anyOf ?? []).flatMap((schema) => {

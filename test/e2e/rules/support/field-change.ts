@@ -49,7 +49,7 @@ export async function proposeChanges(
   const path = await locateSample(
     admin,
     subject.route,
-    special.sample ?? (field.variant && `${field.variant[1]}-sample`) ?? subject.sample,
+    special.sample ?? (field.variant && `${String(field.variant[1])}-sample`) ?? subject.sample,
   );
   const view: unknown = (await admin.get(path)).body;
   const values = special.values ?? proposeValues(field.name, field.schema, readField(view, field.name));
@@ -69,4 +69,6 @@ function readFormerValue(view: unknown, name: string): [name: string, value: unk
 }
 
 const withNodeIds = (sample: SampleCluster, fields: Json): Json =>
-  JSON.parse(JSON.stringify(fields).replaceAll(/"@([\w-]+)"/g, (_all, name: string) => `"${sample.findNodeId(name)}"`));
+  JSON.parse(
+    JSON.stringify(fields).replaceAll(/"@([\w-]+)"/g, (_all, name: string) => `"${sample.findNodeId(name)}"`),
+  ) as Json;

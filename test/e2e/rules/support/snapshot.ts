@@ -1,5 +1,6 @@
 import { expect, vi } from 'vitest';
 import { differences } from '../../../../apps/cli/src/apply/compare.js';
+import type { Schemas } from '#libs/api-client';
 import { newestDocuments } from '../../harness/documents.js';
 import type { Json, SampleCluster } from './sample-cluster.js';
 
@@ -14,12 +15,12 @@ const isIncomparable = (key: string, value: unknown): boolean =>
   EVER_GROWING.has(key) ||
   (value as Json | null)?.['type'] === 'SOA';
 
-/** Reads what the nodes were last told to do, by the node's id. */
+/** Reads the newest document of each node, by the node's id. */
 export async function readNodeDocuments({ cluster }: SampleCluster): Promise<Json> {
   const documents = Object.fromEntries(await newestDocuments(cluster.manager));
   return JSON.parse(
     JSON.stringify(documents, (key, value: unknown) => (isIncomparable(key, value) ? undefined : value)),
-  );
+  ) as Json;
 }
 
 /** Waits for the later rounds of a change, such as the release of an address that no director uses any more. */
@@ -39,6 +40,14 @@ export async function settle({ cluster }: SampleCluster): Promise<void> {
 export async function readNewestRevision({ cluster }: SampleCluster): Promise<number> {
   const { items } = (await cluster.admin.get('/revisions?limit=1')).body as { items: { number: number }[] };
   return items[0]!.number;
+}
+
+/** Undoes a revision, and returns what the answer says about that. */
+export async function undoRevision({ cluster }: SampleCluster, number: number) {
+  const answer = await cluster.admin.post(`/revisions/${number}/undo`, {});
+  expect(answer.status, `undo: ${answer.text}`).toBe(202);
+  const { hint = '', object } = answer.body as { hint?: string; object: Partial<Schemas['RestoredView']> };
+  return { hint, effects: object.effects ?? [] };
 }
 
 /** Fails the test without ending it, and names the fields that differ. */

@@ -6,7 +6,14 @@ import { requireAccepted } from '../../harness/hosting-provider.js';
 import { type ApiField, listFields, listVariantFields, PATCH_BODIES } from './api-fields.js';
 import { type FieldChange, findSpecial, proposeChanges, shuffle } from './field-change.js';
 import { type Json, SampleCluster } from './sample-cluster.js';
-import { expectNodeDocuments, expectSame, readNewestRevision, readNodeDocuments, settle } from './snapshot.js';
+import {
+  expectNodeDocuments,
+  expectSame,
+  readNewestRevision,
+  readNodeDocuments,
+  settle,
+  undoRevision,
+} from './snapshot.js';
 import type { SpecialField } from './special-fields.js';
 import { type Subject, SUBJECTS } from './subjects.js';
 
@@ -66,7 +73,10 @@ async function tryField(trial: Trial): Promise<void> {
     revision: await readNewestRevision(sample),
   };
   const { change, refusals } = await sendFirstAccepted(changes);
-  if (special.isFixed === true) return expect(change?.body, 'an accepted change').toBeUndefined();
+  if (special.isFixed === true) {
+    expect(change?.body, 'an accepted change').toBeUndefined();
+    return;
+  }
   if (change === undefined) return expect.fail(`No value was accepted. See special-fields.ts.\n${refusals.join('\n')}`);
   try {
     await expectOnlyNamedFields(trial, change, before);
@@ -93,10 +103,12 @@ async function expectOnlyNamedFields({ field, special }: Trial, change: FieldCha
 async function expectUndo({ subject, special }: Trial, change: FieldChange, before: Before): Promise<void> {
   const number = before.revision + 1;
   expect.soft(await readNewestRevision(sample), 'undo: one action is one revision').toBe(number);
-  const { status, text, body } = await sample.cluster.admin.post(`/revisions/${number}/undo`, {});
-  expect(status, `undo: ${text}`).toBe(202);
-  if (special.keptByUndo !== undefined) return expect.soft(body.hint, 'undo: says what it keeps').toMatch(/\w/);
-  expect.soft(body.object.effects ?? [], 'undo: says what it changes').not.toEqual([]);
+  const { hint, effects } = await undoRevision(sample, number);
+  if (special.keptByUndo !== undefined) {
+    expect.soft(hint, 'undo: says what it keeps').not.toBe('');
+    return;
+  }
+  expect.soft(effects, 'undo: says what it changes').not.toEqual([]);
   expectSame('undo: the object', before.settings, await readSettings(change.path));
   expectSame('undo: the export', before.exported, await exportSubject(subject));
   await expectNodeDocuments('undo: the nodes', sample, before.documents);
@@ -127,10 +139,11 @@ async function readSettings(path: string): Promise<Json> {
 async function sendFirstAccepted(changes: readonly FieldChange[]) {
   const refusals: string[] = [];
   for (const change of changes) {
-    const { status, headers, body } = await sample.cluster.admin.patch(change.path, change.body);
+    const answer = await sample.cluster.admin.patch(change.path, change.body);
+    const { status, headers } = answer;
     expect(status, JSON.stringify(change.body)).toBeLessThan(500);
     if (status < 300 && headers['x-changed'] !== 'false') return { change, refusals };
-    const { detail = 'It changed nothing.', errors } = body as Json;
+    const { detail = 'It changed nothing.', errors } = answer.body as Json;
     refusals.push(`${JSON.stringify(errors ?? detail)} for ${JSON.stringify(change.body)}`);
   }
   return { refusals };

@@ -24,7 +24,7 @@ export interface ConfigurationTable {
   readonly unrecorded?: readonly string[];
   /** Columns that a restore leaves unchanged in existing rows. */
   readonly unrestored?: readonly string[];
-  /** Tells the user that a restore has left such a column unchanged. */
+  /** The note for the user if a restore has left such a column unchanged. */
   readonly describeUnrestored?: (name: string) => string;
   /** For settings whose earlier value could delete data. It is called before an undo, restore or rollback writes. */
   readonly guardRestore?: (tx: EntityManager) => Promise<RestoreCorrection>;

@@ -14,7 +14,7 @@ const OPAQUE = /^([0-9A-Z]{26}|sealed [0-9a-f]+|\$.*)$/;
 export function describeEffects(pairs: readonly ObjectPair[], reader: Actor): EffectView[] {
   return pairs
     .map((pair) => toComparedView(pair, reader))
-    .map((object) => ({ ...object, change: findSiteChange(object) ?? object.change }))
+    .map((object) => Object.assign(object, { change: findSiteChange(object) ?? object.change }))
     .sort((one, other) => ORDER.indexOf(one.change) - ORDER.indexOf(other.change))
     .map((object) => ({ type: object.type, id: object.id, change: object.change, text: describeObject(object) }));
 }

@@ -25,7 +25,7 @@ export function toConfigurationView(
   objects: readonly ConfigurationObject[],
   reader: Actor,
 ): ConfigurationView {
-  return { ...toRevisionView(revision), objects: objects.map((object) => toObjectView(object, reader)) };
+  return Object.assign(toRevisionView(revision), { objects: objects.map((object) => toObjectView(object, reader)) });
 }
 
 function toObjectView({ type, id, name, body }: ConfigurationObject, reader: Actor): ConfigurationObjectView {
