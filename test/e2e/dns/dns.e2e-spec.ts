@@ -250,11 +250,14 @@ describe('a zone', () => {
 
   it("is planned from a backup without its faulty lines, and is kept when the backup's import is repeated", async () => {
     const files = ['shop.test', 'agency.test'].map((domain) => ({ domain, text: '@ MX 10 mx.example.\n@ RP a. b.' }));
-    const { changes, notes } = await manager.app.get(ZoneImports, { strict: false }).plan(SYSTEM_ACTOR, shopId, files);
+    const { changes, notes, addedDomains } = await manager.app
+      .get(ZoneImports, { strict: false })
+      .plan(SYSTEM_ACTOR, shopId, files);
     expect(changes.map(({ title }) => title)).toEqual(['Add the DNS zone agency.test']);
     expect(notes.join('\n')).toMatch(
-      /^The zone shop.test exists already.*\n.*\nThe zone agency.test: Skipped line 2: "RP"/,
+      /^The zone shop.test exists already.*\nThe zone agency.test: Skipped line 2: "RP"/,
     );
+    expect(addedDomains).toEqual(['agency.test']);
   });
 
   it('serves the rarer types of records', async () => {

@@ -82,7 +82,7 @@ describe('the mail service', () => {
   it('must exist before a mail domain, and needs a node with the role mail', async () => {
     expect(await cli('mail domains add shop shop.example', 5)).toContain('The cluster has no mail service.');
     expect(faultOf(await admin.post('/mail-services', { name: 'main', spec: SERVICE }))).toContain(
-      'No node has the roles',
+      'has the roles mail and app-server',
     );
     for (const node of [one, two]) await setRoles(node, 'app-server', 'mail');
   });
