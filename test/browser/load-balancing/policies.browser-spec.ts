@@ -32,6 +32,7 @@ async function addService(name: string, port: string, policy?: string): Promise<
   await page.getByRole('radio', { name: 'HTTP', exact: true }).check();
   await page.getByRole('textbox', { name: /^Name/ }).fill(name);
   await page.getByRole('spinbutton', { name: /^Port/ }).fill(port);
+  await page.getByRole('combobox', { name: 'Virtual IP' }).selectOption('192.0.2.80');
   if (policy !== undefined) await page.getByRole('combobox', { name: 'Policy' }).selectOption(policy);
 }
 
@@ -57,7 +58,7 @@ it('names the running services that a new default policy changes', async () => {
   const { page } = played;
   await page.goto('/panel/services');
   await page.getByRole('link', { name: 'Policies' }).click();
-  await button('Actions for sticky').click();
+  await button('Actions: sticky').click();
   await page.getByRole('menuitem', { name: 'Make default' }).click();
   await dialog().getByText('This changes the running service shop.').waitFor();
   await expectFit(page, 'default-policy');
@@ -67,7 +68,7 @@ it('names the running services that a new default policy changes', async () => {
 
 it('lets a new service follow the default policy, also when that changes', async () => {
   await addService('blog', '8080');
-  await button(/^Scheduler and persistence: rr, 30 min.* \(from the policy sticky\)/).click();
+  await button(/^Scheduler and persistence: rr, 30 min.* \(from the policy “sticky”\)/).click();
   await expectFit(played.page, 'wizard-policy');
   await create('blog');
   const inherited = { policy: null, scheduler: 'rr', persistence: { timeoutSeconds: 1800 } };
@@ -78,7 +79,7 @@ it('lets a new service follow the default policy, also when that changes', async
 
 it("gives a new service the chosen policy, with that policy's checks", async () => {
   await addService('wiki', '8081', 'checked');
-  await button(/^Health check: from the policy checked/).waitFor();
+  await button(/^Health check: from the policy “checked”/).waitFor();
   await create('wiki');
   const spec = { policy: 'checked', scheduler: 'lc', overrides: [], health: { checks: [{ target: '/up' }] } };
   expect((await readService('wiki')).spec).toMatchObject(spec);
@@ -90,7 +91,7 @@ it('changes the policy of a service without losing its own settings, and returns
   await requireAccepted(played.admin.patch(`/virtual-services/${id}`, { spec: { persistence } }));
   await openScheduling('shop');
   await dialog().getByRole('combobox', { name: 'Policy' }).selectOption('checked');
-  await dialog().getByText('The policy checked decides the scheduler').waitFor();
+  await dialog().getByText('The policy “checked” decides the scheduler').waitFor();
   await dialog().getByLabel('30 minutes').check();
   await expectFit(played.page, 'service-policy');
   await save();
@@ -115,7 +116,7 @@ it('says in words what an undo will change', async () => {
     .click();
   await page.getByRole('menuitem', { name: 'Undo' }).click();
   await dialog()
-    .getByText(/^Changes the virtual service shop: .*persistence/)
+    .getByText(/^Changes the virtual service shop: .*persistence timeout seconds from none to 1800/)
     .waitFor();
   await expectFit(page, 'undo-effects');
   await dialog().getByRole('button', { name: 'Undo' }).click();

@@ -27,7 +27,7 @@ export interface PlanOptions {
   readonly prune: boolean;
   /** Holds the secrets that documents refer to. */
   readonly environment: Environment;
-  /** Whether existing objects get those secrets, too. The API does not compare secrets. */
+  /** Whether existing objects get those secrets, too. No response shows whether they have them. */
   readonly updatesSecrets: boolean;
 }
 

@@ -30,7 +30,9 @@ function describeObject({ type, name, change, fields }: ComparedObjectView): str
   const object = `the ${nounOf(type)} ${name}`.trimEnd();
   if (change === 'removed') return `Deletes ${object}.`;
   if (change === 'added') return `Brings back ${object}.`;
-  const changes = fields.flatMap(splitField).map((field) => describeField(type, field));
+  // `overrides` only repeats the names of the other fields, if there are any.
+  const named = fields.length > 1 ? fields.filter(({ field }) => field !== 'overrides') : fields;
+  const changes = named.flatMap(splitField).map((field) => describeField(type, field));
   return `Changes ${object}: ${changes.join('; ')}.`;
 }
 
@@ -38,14 +40,16 @@ const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Descends into a column that holds several settings. */
-function splitField({ field, before, after }: FieldChangeView): FieldChangeView[] {
-  if (!isRecord(before) || !isRecord(after)) return [{ field, before, after }];
+function splitField(whole: FieldChangeView): FieldChangeView[] {
+  const { field } = whole;
+  const [before, after] = [whole.before ?? {}, whole.after ?? {}];
+  if (!isRecord(before) || !isRecord(after)) return [whole];
   const prefix = field === 'spec' || field === 'settings' ? '' : `${field} `;
   const inner = Object.keys({ ...before, ...after })
-    .filter((name) => !isDeepStrictEqual(before[name], after[name]))
+    .filter((name) => !isDeepStrictEqual(before[name] ?? null, after[name] ?? null))
     .flatMap((name) => splitField({ field: `${prefix}${name}`, before: before[name], after: after[name] }));
   // The reader may not see the fields that differ.
-  return inner.length > 0 ? inner : [{ field: 'a confidential setting', before, after }];
+  return inner.length > 0 ? inner : [field === 'spec' ? { field: 'a confidential setting', before, after } : whole];
 }
 
 function describeField(type: string, { field, before, after }: FieldChangeView): string {

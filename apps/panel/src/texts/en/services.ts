@@ -185,13 +185,13 @@ export const services = {
     defaultPolicy: (name: string) => `The default policy (now ${name})`,
     settings: { scheduler: 'scheduler', persistence: 'persistence', health: 'health check', pool: 'pool rules' },
     inherited: (setting: string, policy: string) =>
-      `The policy ${policy} decides the ${setting}, until you change it here.`,
-    overridden: (setting: string, policy: string) => `This service overrides the ${setting} of the policy ${policy}.`,
+      `The policy “${policy}” decides the ${setting}, until you change it here.`,
+    overridden: (setting: string, policy: string) => `This service overrides the ${setting} of the policy “${policy}”.`,
     inherit: (setting: string) => `Inherit the ${setting}`,
     override: (setting: string) => `Override the ${setting}`,
     forFailover: (scheduler: string) =>
       `The service gets the scheduler ${scheduler}, because the directors fail over to each other.`,
-    fromPolicy: (policy: string) => `from the policy ${policy}`,
+    fromPolicy: (policy: string) => `from the policy “${policy}”`,
     label: 'Scheduler: how a server is chosen',
     all: (count: number) => `Show all ${count} schedulers`,
     missing: 'A director’s kernel does not support this scheduler.',
