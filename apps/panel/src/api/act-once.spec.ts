@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { actingOnce } from './act-once.js';
 
-const message = (text: string): Request =>
-  new Request('https://panel.example/api/v1/sms/messages', {
+const message = (text: string, query = ''): Request =>
+  new Request(`https://panel.example/api/v1/sms/messages${query}`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify({ text }),
@@ -33,6 +33,12 @@ describe(actingOnce.name, () => {
     await expect(send(message('Hello'))).rejects.toThrow('Failed to fetch');
     await send(message('Hello'));
     expect(keys.size).toBe(1);
+  });
+
+  it('sends each preview separately', async () => {
+    const { send, keys } = startManager();
+    await Promise.all([send(message('Hello', '?dryRun=true')), send(message('Hello', '?dryRun=true'))]);
+    expect(keys.size).toBe(2);
   });
 
   it('acts again for another request, and for the same request after its answer', async () => {

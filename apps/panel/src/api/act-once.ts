@@ -10,6 +10,11 @@ interface Attempt {
 
 type Send = (request: Request) => Promise<Response>;
 
+function withKey(request: Request, idempotencyKey: string): Request {
+  if (request.method === 'POST') request.headers.set('idempotency-key', idempotencyKey);
+  return request;
+}
+
 /**
  * Makes a repeated request act once. A double click shares the answer of the first click, and a request that is sent
  * again after a lost answer has the same idempotency key.
@@ -17,6 +22,8 @@ type Send = (request: Request) => Promise<Response>;
 export function actingOnce(send: Send): Send {
   const attempts = new Map<string, Attempt>();
   return async (request) => {
+    // A preview changes nothing, and its sender may abort it, which must not fail another one.
+    if (new URL(request.url).searchParams.get('dryRun') === 'true') return send(withKey(request, crypto.randomUUID()));
     const isJson = request.headers.get('content-type')?.includes('json') ?? true;
     const body = isJson ? await request.clone().text() : crypto.randomUUID();
     const wish = JSON.stringify([request.method, request.url, request.headers.get('if-match'), body]);
@@ -25,8 +32,7 @@ export function actingOnce(send: Send): Send {
 
     const isRepeated = former !== undefined && Date.now() - former.startedAt < REPEAT_WITHIN_MS;
     const attempt = isRepeated ? former : { idempotencyKey: crypto.randomUUID(), startedAt: Date.now(), answer: null };
-    if (request.method === 'POST') request.headers.set('idempotency-key', attempt.idempotencyKey);
-    const answer = send(request);
+    const answer = send(withKey(request, attempt.idempotencyKey));
     attempts.set(wish, { ...attempt, answer });
     try {
       const response = await answer;
