@@ -1,3 +1,4 @@
+import { SECRET_CHECK_FIELDS, SECRET_TRANSPORT_FIELDS } from '#libs/contracts';
 import { fieldsOf, KINDS } from '#libs/kinds';
 import type { DocumentFault } from './faults.js';
 import { isJson, type Json, part, without } from './kinds.js';
@@ -8,10 +9,8 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 /** The secrets of the kinds that have descriptors, and those inside nested specs. */
 const SECRET_FIELDS: ReadonlySet<string> = new Set([
   ...KINDS.flatMap(fieldsOf).flatMap(([name, { type }]) => (type === 'secret' ? [name] : [])),
-  'password',
-  'secret',
-  'key',
-  'receiptKey',
+  ...SECRET_CHECK_FIELDS,
+  ...SECRET_TRANSPORT_FIELDS,
 ]);
 
 /** Whether a dotted path, such as `spec.transport.password`, ends in a secret. */

@@ -364,3 +364,6 @@ export type SmsSettings = z.infer<typeof smsSettings>;
 export type SmsSection = z.infer<typeof smsSection>;
 export type ObservedSmsLink = z.infer<typeof observedSmsLink>;
 export type ObservedSmsGateway = z.infer<typeof observedSmsGateway>;
+
+/** The names of the secrets in a transport, at any depth. */
+export const SECRET_TRANSPORT_FIELDS = ['password', 'secret', 'receiptKey', 'pin'] as const;

@@ -1,10 +1,10 @@
-import { SECRET_CHECK_FIELDS } from '#libs/contracts';
+import { SECRET_CHECK_FIELDS, SECRET_TRANSPORT_FIELDS } from '#libs/contracts';
 import { withoutPrivateFields } from '../readable-spec.js';
 import { fieldsOf } from '../revisions/revision.view.js';
 import type { AppliedChangeSet, ChangeSet } from './change-set.js';
 import type { AppliedChangeSetView, ChangeSetView } from './change-set.dto.js';
 
-const SECRET_FIELDS: ReadonlySet<string> = new Set([...SECRET_CHECK_FIELDS, 'pin', 'receiptKey']);
+const SECRET_FIELDS: ReadonlySet<string> = new Set([...SECRET_CHECK_FIELDS, ...SECRET_TRANSPORT_FIELDS]);
 
 /** Replaces the secrets of health checks and SMS links with null. */
 function withoutSecrets(value: unknown): unknown {
