@@ -11,7 +11,7 @@ export async function raiseOrUpdateAlarm(
   alarm: NewAlarm,
   known: Alarm | undefined,
 ): Promise<void> {
-  if (known?.message === alarm.message && known.severity === alarm.severity) return;
+  if (known?.message === alarm.message && known.hint === alarm.hint && known.severity === alarm.severity) return;
   const isWorse = known === undefined || (known.severity === 'warning' && alarm.severity === 'error');
   await transactor.run(async (tx) => {
     if (isWorse) await alarms.raise(tx, alarm);

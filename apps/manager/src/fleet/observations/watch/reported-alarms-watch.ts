@@ -5,6 +5,7 @@ import { Clock } from '../../../platform/config/clock.js';
 import { Transactor } from '../../../platform/database/transactor.js';
 import type { NewAlarm } from '../../../records/alarms/alarm.js';
 import { AlarmsService } from '../../../records/alarms/alarms.service.js';
+import { keepAlarms } from '../../../records/alarms/keep-alarms.js';
 import type { Machine } from '../../machines/machine.js';
 import { MachineRepository } from '../../machines/machine.repository.js';
 import { isFresh } from '../freshness.js';
@@ -14,10 +15,14 @@ import { ClockOffset } from './clock-offset.js';
 import { REPORTED_PROBLEMS } from './reported-problems.js';
 
 const EVERY_MS = 60_000;
-const CLOCK_HINT = 'Synchronise the clocks of the node and the manager, for example with: apt install chrony';
 
-const describeDrift = (node: string, aheadMs: number): string =>
-  `The clock of ${node} is ${durationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} the manager's.`;
+const toClockAlarm = (id: string, name: string, aheadMs: number): NewAlarm => ({
+  code: 'node-clock',
+  severity: 'warning',
+  subject: { type: 'node', id, name },
+  message: `The clock of ${name} is ${durationText(Math.abs(aheadMs))} ${aheadMs > 0 ? 'ahead of' : 'behind'} the manager's.`,
+  hint: 'Synchronise the clocks of the node and the manager, for example with: apt install chrony',
+});
 
 /** Raises and clears the alarms for the problems in the nodes' reports. */
 @Injectable()
@@ -60,36 +65,20 @@ export class ReportedAlarmsWatch extends BackgroundLoop {
         const problem = describe(this.store.getLatest(id)?.report ?? {}, name, isRunning);
         return problem === null ? [] : [{ code, severity: 'warning', subject: { type: 'node', id, name }, ...problem }];
       });
-      await this.updateAlarms(code, wanted);
+      await keepAlarms({ alarms: this.alarms, transactor: this.transactor }, code, wanted);
     }
     await this.updateClockAlarms(machines);
   }
 
   private async updateClockAlarms(machines: readonly Machine[]): Promise<void> {
     const raised = await this.alarms.raised('node-clock');
-    const wanted = machines.flatMap(({ id, name }): NewAlarm[] => {
+    const wanted: NewAlarm[] = [];
+    const unknownIds: string[] = [];
+    for (const { id, name } of machines) {
       const offset = this.clocks.get(id) ?? new ClockOffset();
-      if (!offset.isDrifting(raised.has(id))) return [];
-      const { estimateMs } = offset;
-      const message = estimateMs === null ? (raised.get(id)?.message ?? '') : describeDrift(name, estimateMs);
-      return [
-        { code: 'node-clock', severity: 'warning', subject: { type: 'node', id, name }, message, hint: CLOCK_HINT },
-      ];
-    });
-    await this.updateAlarms('node-clock', wanted);
-  }
-
-  private async updateAlarms(code: NewAlarm['code'], wanted: readonly NewAlarm[]): Promise<void> {
-    const raised = await this.alarms.raised(code);
-    for (const id of raised.keys()) {
-      if (!wanted.some(({ subject }) => subject.id === id))
-        await this.transactor.run((tx) => this.alarms.clear(tx, code, id));
+      if (offset.estimateMs === null) unknownIds.push(id);
+      else if (offset.isDrifting(raised.has(id))) wanted.push(toClockAlarm(id, name, offset.estimateMs));
     }
-    for (const alarm of wanted) {
-      const known = raised.get(alarm.subject.id);
-      if (known === undefined) await this.transactor.run((tx) => this.alarms.raise(tx, alarm));
-      else if (known.hint !== alarm.hint || known.message !== alarm.message)
-        await this.transactor.run((tx) => this.alarms.restate(tx, alarm));
-    }
+    await keepAlarms({ alarms: this.alarms, transactor: this.transactor }, 'node-clock', wanted, unknownIds);
   }
 }
