@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ObjectPair } from '../model/revision.js';
+import { keyOfObject, type ObjectPair } from '../model/revision.js';
 
 type Body = NonNullable<ObjectPair['after']>;
 
@@ -44,16 +44,14 @@ export function onlyTakesOut({ objects }: Touched): boolean {
  * objects or services, or if the new change refers to an object that a rollback would remove.
  */
 export function disturbs(change: Touched, waiting: Touched): boolean {
-  const held = new Set(waiting.objects.map(keyOf));
+  const held = new Set(waiting.objects.map(keyOfObject));
   const services = new Set([...waiting.serviceIds, ...waiting.objects.flatMap(serviceOf)]);
   return (
-    change.objects.some((object) => held.has(keyOf(object))) ||
+    change.objects.some((object) => held.has(keyOfObject(object))) ||
     [...change.serviceIds, ...change.objects.flatMap(serviceOf)].some((id) => services.has(id)) ||
     change.objects.some(({ after }) => after !== null && waiting.objects.some((object) => names(after, object)))
   );
 }
-
-const keyOf = ({ type, id }: ObjectPair): string => `${type}/${id}`;
 
 function serviceOf({ type, id, before, after }: ObjectPair): string[] {
   if (type === 'virtual-service') return [id];

@@ -4,7 +4,7 @@ import { preparedRows } from '../../platform/database/prepared.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
 import { findTablesCalling } from '../../platform/database/triggers.js';
 import { ConfigurationTables } from './configuration-tables.js';
-import type { ConfigurationObject, ObjectPair } from './revision.js';
+import { type ConfigurationObject, keyOfObject, type ObjectPair } from './revision.js';
 
 interface Identity {
   readonly type: string;
@@ -122,7 +122,7 @@ export class ConfigurationHistory {
       `SELECT type, id, name, body FROM (${this.tables.presentRows(() => idIn('$2'))}) p WHERE (type, id) IN (SELECT * FROM unnest($1::text[], $2::bpchar[]))`,
       [objects.map(({ type }) => type), objects.map(({ id }) => id)],
     );
-    return new Map(rows.map(({ type, id, body }) => [`${type}/${id}`, body]));
+    return new Map(rows.map((row) => [keyOfObject(row), row.body]));
   }
 
   /**
@@ -153,7 +153,7 @@ export class ConfigurationHistory {
        WHERE (type, id) IN (SELECT * FROM unnest($1::text[], $2::text[])) GROUP BY type, id`,
       [objects.map(({ type }) => type), objects.map(({ id }) => id)],
     );
-    return new Map(rows.map((row) => [`${row.type}/${row.id}`, row.object_revision]));
+    return new Map(rows.map((row) => [keyOfObject(row), row.object_revision]));
   }
 
   /** Deletes the object versions that belong only to pruned revisions. */

@@ -52,3 +52,6 @@ export interface ObjectPair {
 
 export const labelOf = ({ type, name }: Pick<ConfigurationObject, 'type' | 'name'>): string =>
   `${nounOf(type)} ${name}`;
+
+/** The key of an object in a map that holds objects of several types. */
+export const keyOfObject = ({ type, id }: { readonly type: string; readonly id: string }): string => `${type}/${id}`;

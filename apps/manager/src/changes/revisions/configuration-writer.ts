@@ -5,7 +5,7 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import { ConfigurationHistory } from '../model/configuration-history.js';
 import { type ConfigurationTable, ConfigurationTables, type RestoreCorrection } from '../model/configuration-tables.js';
 import { keepKernelForms } from './kernel-forms.js';
-import { labelOf, type ConfigurationObject } from '../model/revision.js';
+import { keyOfObject, labelOf, type ConfigurationObject } from '../model/revision.js';
 
 /** The desired state of an object. A null `body` means that the object should not exist. */
 export interface WantedObject extends Omit<ConfigurationObject, 'body'> {
@@ -53,7 +53,7 @@ export class ConfigurationWriter {
     const present = await this.history.presentBodies(tx, objects);
     return objects.flatMap(({ type, id, name, body }) => {
       const { unrestored = [], describeUnrestored } = this.tables.find(type) ?? {};
-      const now = present.get(`${type}/${id}`);
+      const now = present.get(keyOfObject({ type, id }));
       const isKept = body !== null && now !== undefined && unrestored.some((column) => now[column] !== body[column]);
       return isKept && describeUnrestored !== undefined ? [describeUnrestored(name)] : [];
     });
@@ -158,7 +158,11 @@ export class ConfigurationWriter {
       );
     }
     const last = await this.history.lastObjectRevisions(tx, objects);
-    const rows = objects.map(({ type, id, body }) => ({ ...body, id, revision: (last.get(`${type}/${id}`) ?? 0) + 1 }));
+    const rows = objects.map(({ type, id, body }) => ({
+      ...body,
+      id,
+      revision: (last.get(keyOfObject({ type, id })) ?? 0) + 1,
+    }));
     const names = columns.map((column) => `"${column}"`).join(', ');
     const values = columns.map((column) => `r."${column}"`).join(', ');
     await tx.query(

@@ -1,9 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { ConfigurationObject, ObjectPair } from '../model/revision.js';
+import { type ConfigurationObject, keyOfObject, type ObjectPair } from '../model/revision.js';
 
 type Body = ConfigurationObject['body'];
-
-export const keyOfObject = ({ type, id }: Pick<ObjectPair, 'type' | 'id'>): string => `${type}/${id}`;
 
 /**
  * Takes back the stages of one action, which are given newest first. In each returned pair, `after` is the object as

@@ -4,7 +4,7 @@ import { ChangesService } from '../../changes.service.js';
 import { EventsService } from '../../../records/events/events.service.js';
 import { ConfigurationHistory } from '../../model/configuration-history.js';
 import { ConfigurationWriter } from '../configuration-writer.js';
-import { labelOf, type Revision } from '../../model/revision.js';
+import { keyOfObject, labelOf, type Revision } from '../../model/revision.js';
 import { RevisionRepository } from '../../model/revision.repository.js';
 import { SYSTEM_ACTOR } from '../../../platform/actor/system-actor.js';
 import { reverted } from './revert-object.js';
@@ -55,7 +55,7 @@ export class RollBack {
   private async revert(tx: EntityManager, number: number): Promise<{ objects: string[]; notes: readonly string[] }> {
     const pairs = await this.history.between(tx, number - 1, number);
     const present = await this.history.presentBodies(tx, pairs);
-    const wanted = pairs.flatMap((pair) => reverted(pair, present.get(`${pair.type}/${pair.id}`) ?? null) ?? []);
+    const wanted = pairs.flatMap((pair) => reverted(pair, present.get(keyOfObject(pair)) ?? null) ?? []);
     const { notes } = await this.writer.write(tx, wanted);
     return { objects: wanted.map(labelOf), notes };
   }
