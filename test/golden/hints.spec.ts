@@ -66,7 +66,7 @@ describe.each(Object.keys(REMEDY_PARAMETERS) as RemedyParameter[])('the paramete
 });
 
 it('has no hint that names a request or a parameter without a remedy', () => {
-  // The API's own documentation speaks of requests.
+  // The skipped files hold the API reference, which is allowed to name requests and parameters.
   const sources = readSources(['apps/manager/src'], /(dto|problem-texts|openapi-document)\.ts$/);
   const sentences = sources.flatMap(findTexts).filter(({ text }) => text.endsWith('.') );
   expect(sentences.length).toBeGreaterThan(1000);

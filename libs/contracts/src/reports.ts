@@ -215,7 +215,7 @@ export const machineReport = z.object({
   failures: z.array(reportedFailure).max(100),
   addresses: z.array(machineAddressObserved).max(4096),
   virtualServices: z.array(observedVirtualService).max(4096),
-  /** Absent if the agent cannot renew its certificate. */
+  /** The state of the node's own certificate. An agent that does not renew it leaves this out. */
   certificate: z
     .object({
       expiresAt: instant,

@@ -25,7 +25,7 @@ export interface DomainErrorOptions {
   /** Seconds after which the request may be retried. */
   readonly retryAfterSeconds?: number;
   readonly item?: RefusedItem;
-  /** What the owner of a site reads instead of the message, the hint and the faults, if these are for operators. */
+  /** A message for site owners. Set it if the message, hint or faults name cluster details, which it then replaces. */
   readonly forOwner?: string | undefined;
   readonly cause?: unknown;
 }

@@ -4,7 +4,7 @@ import { makeCertificatePair } from '../../harness/certificate-pair.js';
 export interface SpecialField {
   /** Values to try instead of the generated ones. `@NAME` stands for the id of a node. */
   readonly values?: readonly unknown[];
-  /** Another sample object, if the field does not apply to the usual one. */
+  /** The name of the sample object to test the field on, if its kind's default sample cannot have this field. */
   readonly sample?: string;
   /** Fields that the API accepts only together with this one. */
   readonly along?: Readonly<Record<string, unknown>>;

@@ -46,7 +46,7 @@ export const withNulls = (names: readonly string[], settings: Json): Json => ({
   ...settings,
 });
 
-/** The API leaves these fields out of a response until they are set. `unset` has the values that this stands for. */
+/** Fills in the fields that the API omits until they are set, with the defaults in `unset`, so that they compare. */
 export const withUnsetFields = (unset: Json, kind: ApplyKind): ApplyKind => ({
   ...kind,
   read: async (session, nodes) =>

@@ -5,7 +5,7 @@ import type { PresentObject } from '../present-object.js';
 import { type ApplyKind, listed, namedKind } from './apply-kind.js';
 
 const POLICY_FIELDS = ['scheduler', 'persistence', 'health', 'pool'];
-/** Each kind of service has only some of them. */
+/** The fields that say where a service listens. The API returns null for those that a service does not use. */
 const IDENTIFYING_FIELDS = ['protocol', 'address', 'port', 'mark', 'addresses', 'ports'];
 
 export const virtualService: ApplyKind = {

@@ -5,7 +5,10 @@ import { finalize, type Observable } from 'rxjs';
 import type { ObservedState } from '#libs/domain';
 import { ASK_PROVIDER, messageOf, ownerMessageOf } from '#libs/errors';
 
-/** Work that a request has started can outlive the request, and is no longer for the owner then. */
+/**
+ * Marks a request that gets the owner's wording. Background work inherits this context from the request that started
+ * it, so `isOpen` turns false with the answer, and that work goes back to the operator's wording.
+ */
 const ownerRequest = new AsyncLocalStorage<{ isOpen: boolean }>();
 
 /** Whether a customer asks for messages without the cluster's details. This is wording, and not access control. */
