@@ -282,13 +282,18 @@ describe('the backups of a site', () => {
   });
 
   it('are restored by agents of release 0.4 only as far as they can do that', async () => {
-    const setVersion = async (version: string, status: number) => {
+    const setVersion = async (version: string) => {
       for (const node of [storage, database]) node.agentVersion = version;
+      const listNodes = async (): Promise<unknown> => (await admin.get('/nodes')).body;
+      const reporting = (name: string): unknown =>
+        expect.objectContaining({ name, status: expect.objectContaining({ agentVersion: version }) as unknown });
+      const items: unknown = expect.arrayContaining([reporting('storage-1'), reporting('db-1')]);
+      await expect.poll(listNodes).toMatchObject({ items });
       const request = { backup: '2026-12-20', ...(version !== '0.5.0' && { paths: ['html'] }) };
-      await expect.poll(async () => (await admin.post(`${path}/restore?dryRun=true`, request)).status).toBe(status);
+      await expect.poll(async () => (await admin.post(`${path}/restore?dryRun=true`, request)).status).toBe(200);
     };
-    onTestFinished(() => setVersion('0.5.0', 200));
-    await setVersion('0.4.0', 200);
+    onTestFinished(() => setVersion('0.5.0'));
+    await setVersion('0.4.0');
     expect(await cli('backups restore shop 2026-12-20', 5)).toMatch(/storage-1.* is older than release 0.5/);
     expect(await cli('backups files shop 2026-12-20 /html/')).toMatch(/page-0.php +file +2K[^]*page-1.php/);
     await cli('backups restore shop 2026-12-20 --only-path /srv/www/shop/html/a --only-path html/b/ --wait');
