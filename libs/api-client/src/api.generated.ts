@@ -4934,7 +4934,7 @@ export interface paths {
         get: operations["cronJobs.get"];
         put?: never;
         post?: never;
-        /** Deletes a cron job and its runs. A run that is in progress continues until it ends. */
+        /** Deletes a cron job and its runs, and stops its processes. */
         delete: operations["cronJobs.remove"];
         options?: never;
         head?: never;
@@ -4957,6 +4957,26 @@ export interface paths {
          *     in the list of runs.
          */
         post: operations["cronRuns.request"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/cron-jobs/{id}/stop": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stops the run in progress, and the background processes of earlier runs, with SIGTERM and 5 s later with SIGKILL.
+         *     The operation ends when they have exited. The job's later runs take place as usual.
+         */
+        post: operations["cronRuns.stop"];
         delete?: never;
         options?: never;
         head?: never;
@@ -13613,9 +13633,9 @@ export interface components {
             tieBreaker?: components["schemas"]["TieBreakerSpec"];
             /** @description The addresses that count as movable without a proof by the router check. */
             movableAddresses?: string[];
-            /** @description Whether the IPv4 addresses of roles move with a MAC address. Off if absent. */
+            /** @description Whether the IPv4 addresses of roles move with a MAC address. */
             usesVirtualMac?: boolean;
-            /** @description Whether holders check that their router follows a failover. Off if absent. */
+            /** @description Whether holders check that their router follows a failover. */
             checksRouter?: boolean;
         };
         TakeoverTimeView: {
@@ -14722,15 +14742,15 @@ export interface components {
         CronRunTrigger: "schedule" | "request";
         /**
          * @description `missed`: no node could start the run. `lost`: its node failed before the run ended; it is not repeated. `skipped`:
-         *     the previous run had not ended yet.
+         *     the previous run had not ended yet. `stopped`: a user stopped the run or suspended its site.
          * @enum {string}
          */
-        CronRunState: "missed" | "running" | "lost" | "skipped" | "succeeded" | "failed" | "timed-out";
+        CronRunState: "missed" | "running" | "lost" | "skipped" | "succeeded" | "failed" | "timed-out" | "stopped";
         CronRunSummaryView: {
             trigger: components["schemas"]["CronRunTrigger"];
             /**
              * @description `missed`: no node could start the run. `lost`: its node failed before the run ended; it is not repeated. `skipped`:
-             *     the previous run had not ended yet.
+             *     the previous run had not ended yet. `stopped`: a user stopped the run or suspended its site.
              */
             state: components["schemas"]["CronRunState"];
             durationMs: number | null;
@@ -14747,6 +14767,7 @@ export interface components {
             startedAt: string | null;
         };
         CronJobStatusView: {
+            /** @description The run in progress, or else the newest run. */
             lastRun: components["schemas"]["CronRunSummaryView"] | null;
             /**
              * Format: date-time
@@ -14824,7 +14845,7 @@ export interface components {
             trigger: components["schemas"]["CronRunTrigger"];
             /**
              * @description `missed`: no node could start the run. `lost`: its node failed before the run ended; it is not repeated. `skipped`:
-             *     the previous run had not ended yet.
+             *     the previous run had not ended yet. `stopped`: a user stopped the run or suspended its site.
              */
             state: components["schemas"]["CronRunState"];
             durationMs: number | null;
@@ -14840,7 +14861,7 @@ export interface components {
             /** Format: date-time */
             startedAt: string | null;
             /**
-             * @description The last 4 KiB of standard output and error, or the reason why the run was missed. Null for users who may not change
+             * @description The last 4 KiB of standard output and error, also of a run in progress, or the reason why the run was missed. Null for users who may not change
              *     the site.
              */
             output: string | null;
@@ -48318,6 +48339,103 @@ export interface operations {
         };
     };
     "cronRuns.request": {
+        parameters: {
+            query?: {
+                /** @description If true, validates the change and shows what it would do, without applying it. */
+                dryRun?: boolean;
+            };
+            header?: {
+                /** @description With `wait=N`, the response is sent when the operation finishes, or after N seconds (60 at most). */
+                Prefer?: string;
+                /** @description Any text of up to 255 characters, such as a UUID. For 24 hours, repeating the request with the same key returns the same response. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description Finished within `Prefer: wait`, or the result of a dry run. */
+            200: {
+                headers: {
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["CronJobView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
+                    };
+                };
+            };
+            /** @description Accepted. Poll the operation for the result. */
+            202: {
+                headers: {
+                    /** @description The URL of the operation. */
+                    Location?: string;
+                    /** @description Whether the request changed anything. */
+                    "X-Changed"?: string;
+                    "RateLimit-Limit": components["headers"]["RateLimit-Limit"];
+                    "RateLimit-Remaining": components["headers"]["RateLimit-Remaining"];
+                    "RateLimit-Reset": components["headers"]["RateLimit-Reset"];
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": {
+                        /** @description Null in a dry run. */
+                        operation: components["schemas"]["OperationView"] | null;
+                        /** @description Null if the object was deleted. */
+                        object: components["schemas"]["CronJobView"] | null;
+                        /** @description In a dry run, the steps that each node would run. */
+                        plan: components["schemas"]["MachinePlanView"][] | null;
+                        /** @description The affected services and servers. */
+                        impact: components["schemas"]["ImpactView"] | null;
+                        /** @description The configuration revision that the change created. */
+                        revision: number | null;
+                        /** @description False if everything was already as requested. */
+                        changed?: boolean;
+                        /** @description A suggested next step, such as adding a health check. */
+                        hint?: string;
+                        /** @description The hint in parts, if it names a request or a parameter. */
+                        remedy?: components["schemas"]["RemedyPartView"][];
+                    };
+                };
+            };
+            400: components["responses"]["InvalidInputOrMalformedJson"];
+            401: components["responses"]["Unauthenticated"];
+            403: components["responses"]["ForbiddenOrPasswordChangeRequired"];
+            404: components["responses"]["NotFound"];
+            406: components["responses"]["NotAcceptable"];
+            409: components["responses"]["ConflictOrIdempotencyInProgress"];
+            413: components["responses"]["PayloadTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["IdempotencyMismatch"];
+            429: components["responses"]["TooManyRequests"];
+            500: components["responses"]["Internal"];
+            503: components["responses"]["Unavailable"];
+        };
+    };
+    "cronRuns.stop": {
         parameters: {
             query?: {
                 /** @description If true, validates the change and shows what it would do, without applying it. */

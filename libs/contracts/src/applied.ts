@@ -25,6 +25,7 @@ export const MACHINE_PARTS = [
   'page-cache',
   'sites',
   'page-cache-plugins',
+  'cron',
   'web-tools',
   'sms',
   'dns',

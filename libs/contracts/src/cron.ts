@@ -21,14 +21,26 @@ export const servedCronJob = z.object({
   timeLimitSeconds: z.int().min(1).max(CRON_TIME_LIMIT_MAX_SECONDS),
   /** When a user last chose "run now". The run is reported with this time as `dueAt`. */
   runRequestedAt: instant.optional(),
+  /** The runs that were due by this time are stopped, together with their background processes. */
+  stopRequestedAt: instant.optional(),
 });
 
 /**
  * - `missed`: no node could start the run, for example because the site's store was unavailable.
  * - `lost`: the run was claimed, but its node failed before the run ended. It is not repeated.
  * - `skipped`: the previous run had not ended yet.
+ * - `stopped`: a user stopped the run or suspended its site. Since message version 5.
  */
-export const CRON_RUN_STATES = ['missed', 'running', 'lost', 'skipped', 'succeeded', 'failed', 'timed-out'] as const;
+export const CRON_RUN_STATES = [
+  'missed',
+  'running',
+  'lost',
+  'skipped',
+  'succeeded',
+  'failed',
+  'timed-out',
+  'stopped',
+] as const;
 export type CronRunState = (typeof CRON_RUN_STATES)[number];
 
 /**
@@ -56,11 +68,11 @@ export const cronRunReport = z.object({
     .regex(/^(?:[\n\t]|\P{Cc})*$/u, 'has control characters'),
 });
 
-/** Whether a newly reported state of a run is better informed than the known state. */
+/** Whether a new report about a run is better informed than the known one. A running run reports its output repeatedly. */
 export function supersedesRunState(reported: CronRunState, known: CronRunState): boolean {
   const rankOf = (state: CronRunState): number =>
     Math.min(CRON_RUN_STATES.indexOf(state), CRON_RUN_STATES.indexOf('skipped'));
-  return rankOf(reported) > rankOf(known);
+  return rankOf(reported) > rankOf(known) || (reported === 'running' && known === 'running');
 }
 
 export type ServedCronJob = z.infer<typeof servedCronJob>;

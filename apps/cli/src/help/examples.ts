@@ -307,6 +307,7 @@ export const EXAMPLES: readonly string[] = [
   'sites cron-jobs update shop wp-cron --time-limit 10m',
   'sites cron-jobs remove shop wp-cron',
   'sites cron-jobs run shop wp-cron --wait',
+  'sites cron-jobs stop shop wp-cron --wait',
   'sites cron-jobs runs shop wp-cron',
   'sites cron-jobs output shop wp-cron',
   'certificate-authorities list',

@@ -23,6 +23,7 @@ my ($due_ms) = $run =~ /^(\d+)/;
 my $MAX_CLOCK_DIFFERENCE = 3000;
 my $KEEP_CLAIMS = 7200;
 my $KILL_AFTER = 5;
+my ($FIRST_OUTPUT_AFTER, $OUTPUT_INTERVAL) = (2, 10);
 my $PR_SET_CHILD_SUBREAPER = 36;
 $0 = $title;
 $| = 1;
@@ -132,6 +133,10 @@ sub run_command {
   my $pid = start_command($writer);
   close $writer;
   print 'started ', time, "\n";
+  # Each report replaces the previous one, so that the log stays small.
+  my $header_bytes = -s STDOUT;
+  my $report = sub { truncate STDOUT, $header_bytes; print @_ };
+  my ($reported, $next_report) = ('', $began + $FIRST_OUTPUT_AFTER);
   for (my $child = 0; $child >= 0;) {
     if (defined $signalled) { kill 'KILL', list_descendants() if read_clock() - $signalled > $KILL_AFTER }
     elsif ($is_stopped || read_clock() - $began > $limit) {
@@ -145,10 +150,14 @@ sub run_command {
       $is_open = sysread($reader, $output, 65536, length $output) ? 1 : 0;
       $output = substr $output, -$output_bytes if length $output > $output_bytes;
     }
+    if (!$has_ended && $output ne $reported && read_clock() > $next_report) {
+      ($reported, $next_report) = ($output, read_clock() + $OUTPUT_INTERVAL);
+      $report->("output\n$output");
+    }
     next if !$is_ending;
     my $exit = $status & 127 ? 128 + ($status & 127) : $status >> 8;
     my $how = $is_late ? 'timed-out' : defined $signalled ? 'stopped' : 'exited';
-    printf "%s %d %d\n%s", $how, $exit, (read_clock() - $began) * 1000, $output;
+    $report->(sprintf "%s %d %d\n%s", $how, $exit, (read_clock() - $began) * 1000, $output);
     $has_ended = 1;
     $on_end->();
   }

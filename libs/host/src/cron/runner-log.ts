@@ -16,6 +16,8 @@ export interface RunnerLog {
   /** `passed`: this node has nothing to run. `undecided`: the runner has not got that far. */
   stage: 'undecided' | 'passed' | 'claimed' | 'skipped';
   startedMs: number | null;
+  /** The output of a run that has not ended. Null if there is none, or the runner is just replacing it. */
+  outputSoFar: string | null;
   end: RunEnd | null;
   /** The job's runs that are in progress in other processes. */
   readonly busy: RunId[];
@@ -33,9 +35,18 @@ export function parseRunName(name: string): RunId | null {
 
 /** The site's user can influence the text, so anything unexpected counts as an error message. */
 export function readRunnerLog(text: string): RunnerLog {
-  const log: RunnerLog = { stage: 'undecided', startedMs: null, end: null, busy: [], lost: [], errors: [] };
-  const ending = /^(exited|timed-out|stopped) (\d{1,3}) (\d{1,12})\n/m.exec(text);
-  if (ending !== null) {
+  const log: RunnerLog = {
+    stage: 'undecided',
+    startedMs: null,
+    outputSoFar: null,
+    end: null,
+    busy: [],
+    lost: [],
+    errors: [],
+  };
+  const ending = /^(?:(exited|timed-out|stopped) (\d{1,3}) (\d{1,12})|output)\n/m.exec(text);
+  if (ending?.[0] === 'output\n') log.outputSoFar = text.slice(ending.index + ending[0].length);
+  else if (ending !== null) {
     log.end = {
       how: ending[1] as RunEnd['how'],
       exitStatus: Math.min(255, Number(ending[2])),

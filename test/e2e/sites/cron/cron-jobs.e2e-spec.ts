@@ -250,6 +250,7 @@ describe('the objects of a site', () => {
     const { object: own } = await accepted<Job>(customer.post('/cron-jobs', { site: 'shop', name: 'own', spec: SPEC }));
     await accepted(customer.patch(`/cron-jobs/${own.id}`, { spec: { enabled: false } }));
     await accepted(customer.post(`/cron-jobs/${own.id}/runs`, {}));
+    await accepted(customer.post(`/cron-jobs/${own.id}/stop`, {}));
     await accepted(customer.delete(`/cron-jobs/${own.id}`));
     const other = await createJob('blog', 'other');
     const refused = [
@@ -257,9 +258,10 @@ describe('the objects of a site', () => {
       await customer.post('/cron-jobs?site=shop', { site: 'blog', name: 'new', spec: SPEC }),
       await customer.patch(`/cron-jobs/${other.id}`, { site: 'shop', spec: { command: 'true' } }),
       await customer.post(`/cron-jobs/${other.id}/runs`, {}),
+      await customer.post(`/cron-jobs/${other.id}/stop`, {}),
       await customer.delete(`/cron-jobs/${other.id}`),
     ];
-    expect(refused.map(({ status }) => status)).toEqual([403, 403, 403, 403, 403]);
+    expect(refused.map(({ status }) => status)).toEqual([403, 403, 403, 403, 403, 403]);
   });
 
   it('follow their site through suspension, removal, restore and purge', async () => {
@@ -366,6 +368,25 @@ describe('the runs of a cron job', () => {
     ]);
     await report(job, { dueAt: minute(23) });
     await expect.poll(readAlarms).toEqual([]);
+  });
+
+  it('show the run in progress with its output, until a user stops it without an alarm', async () => {
+    const job = await createJob('shop', 'worker');
+    const running = { dueAt: new Date().toISOString(), state: 'running', exitStatus: null, durationMs: null } as const;
+    await report(job, running);
+    await report(job, { dueAt: minute(70), state: 'skipped' });
+    await report(job, { ...running, output: 'ready\n' });
+    await expect.poll(() => readRuns(job)).toMatchObject([{ state: 'skipped' }, { output: 'ready\n' }]);
+    expect(await lastRun(job)).toMatchObject({ state: 'running' });
+    expect((await directorate(['sites', 'cron', 'output', 'shop', 'worker'])).out).toBe('ready\n');
+    const { hint } = await accepted(customer.patch(`/cron-jobs/${job.id}`, { spec: { command: 'true' } }));
+    expect(hint).toContain('continues');
+
+    expect(await directorate(['sites', 'cron', 'stop', 'shop', 'worker', '--wait'])).toMatchObject({ status: 0 });
+    expect(Date.parse(served(job)?.stopRequestedAt ?? '')).toBeGreaterThan(Date.parse(running.dueAt));
+    await report(job, { ...running, state: 'stopped', exitStatus: 143 });
+    await expect.poll(() => readRuns(job)).toMatchObject([{ state: 'skipped' }, { state: 'stopped' }]);
+    expect(await readAlarms()).toEqual([]);
   });
 
   it('count as missed if no node reported them, until one does', async () => {

@@ -14,7 +14,7 @@ export class CronRunSummaryView {
 
   /**
    * `missed`: no node could start the run. `lost`: its node failed before the run ended; it is not repeated. `skipped`:
-   * the previous run had not ended yet.
+   * the previous run had not ended yet. `stopped`: a user stopped the run or suspended its site.
    */
   @ApiProperty({ enum: CRON_RUN_STATES, enumName: 'CronRunState' })
   state!: CronRunState;
@@ -34,7 +34,7 @@ export class CronRunSummaryView {
 
 export class CronRunView extends CronRunSummaryView {
   /**
-   * The last 4 KiB of standard output and error, or the reason why the run was missed. Null for users who may not change
+   * The last 4 KiB of standard output and error, also of a run in progress, or the reason why the run was missed. Null for users who may not change
    * the site.
    */
   output!: string | null;
@@ -56,6 +56,7 @@ export class CronJobStatusView {
   /** When a run was last requested. That run has this time as `dueAt`. */
   runRequestedAt!: Date | null;
 
+  /** The run in progress, or else the newest run. */
   @ApiProperty({ type: CronRunSummaryView, nullable: true })
   lastRun!: CronRunSummaryView | null;
 }
@@ -69,6 +70,6 @@ export const cronJobApi: KindApi = {
   bodies: kindBodies(kind, { ...schemas, status: CronJobStatusView }),
   summaries: {
     create: "Adds a cron job to a site. Each run takes place on one of the cluster's app servers.",
-    remove: 'Deletes a cron job and its runs. A run that is in progress continues until it ends.',
+    remove: 'Deletes a cron job and its runs, and stops its processes.',
   },
 };

@@ -11,6 +11,7 @@ interface CronJobRuntime {
   /** Since when the job has had the timing that `timingOf` gave for it. */
   readonly scheduled: { readonly timing: string; readonly since: string };
   readonly runRequestedAt: string;
+  readonly stopRequestedAt: string;
 }
 
 export interface CronJob extends SiteObjectEntity {
@@ -44,7 +45,7 @@ export async function readServedCronJobs(
 
 function toServedJob(job: CronJob): ServedCronJob {
   const { enabled, schedule, timeZone, command, timeLimitSeconds } = job.spec;
-  const { runRequestedAt } = job.runtime;
+  const { runRequestedAt, stopRequestedAt } = job.runtime;
   return {
     id: job.id,
     schedule: enabled ? schedule : null,
@@ -53,5 +54,6 @@ function toServedJob(job: CronJob): ServedCronJob {
     command,
     timeLimitSeconds,
     ...(runRequestedAt === undefined ? {} : { runRequestedAt }),
+    ...(stopRequestedAt === undefined ? {} : { stopRequestedAt }),
   };
 }

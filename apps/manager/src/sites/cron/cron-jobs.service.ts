@@ -13,6 +13,9 @@ import { type CronJob, type CronJobSpec, scheduledSinceOf, timingOf } from './cr
 import { readLastRuns } from './cron-runs.js';
 import { wordFor } from '../../platform/actor/audience.js';
 
+const STILL_RUNNING =
+  'A run is in progress. It continues with the former settings until it ends, or until you stop it.';
+
 /** Manages the cron jobs of sites. The app servers run them without the manager. */
 @Injectable()
 export class CronJobs extends SiteObjects<CronJob> {
@@ -31,21 +34,36 @@ export class CronJobs extends SiteObjects<CronJob> {
         const job = await this.lock(tx, actor, id, { kind: 'any' });
         const obstacle = findObstacle(await this.readSite(tx, job), await hasAppServer(tx));
         if (obstacle !== null) throw new OwnerConflict(`The cron job ${job.name} cannot run. ${obstacle}`);
-        const request = { runRequestedAt: this.services.clock.now().toISOString() };
-        job.runtime = { ...job.runtime, ...request };
-        await tx.query('UPDATE site_object SET runtime = $2 WHERE id = $1', [id, job.runtime]);
-        return { subject: await this.subjectOf(tx, job), before: null, after: request, object: job };
+        return this.noteRequest(tx, job, 'runRequestedAt');
       },
     };
   }
 
-  override hint({ spec }: CronJob): string | null {
-    if (spec.command.includes('\\%')) {
-      return 'The command contains \\%. Unlike in a crontab, % needs no backslash here, and the shell gets the command unchanged.';
-    }
-    return spec.command.includes('&>')
-      ? 'The command contains &>, which only bash knows. /bin/sh would run the command in the background, and every run would succeed at once. Write >FILE 2>&1 instead.'
-      : null;
+  /** Builds the change that makes the app servers stop the processes of a job. It creates no revision. */
+  stopRequest(actor: Actor, id: string, terms: ChangeTerms): Change<CronJob> {
+    return {
+      actor,
+      ...terms,
+      action: 'cron-job.stop',
+      title: 'Stop the run of a cron job',
+      work: async (tx) => this.noteRequest(tx, await this.lock(tx, actor, id, { kind: 'any' }), 'stopRequestedAt'),
+    };
+  }
+
+  private async noteRequest(
+    tx: EntityManager,
+    job: CronJob,
+    field: 'runRequestedAt' | 'stopRequestedAt',
+  ): ReturnType<Change<CronJob>['work']> {
+    const request = { [field]: this.services.clock.now().toISOString() };
+    job.runtime = { ...job.runtime, ...request };
+    await tx.query('UPDATE site_object SET runtime = $2 WHERE id = $1', [job.id, job.runtime]);
+    return { subject: await this.subjectOf(tx, job), before: null, after: request, object: job };
+  }
+
+  override async hint({ id, spec }: CronJob): Promise<string | null> {
+    const isRunning = (await readLastRuns(this.services.transactor.reader, [id])).get(id)?.state === 'running';
+    return findCrontabHabit(spec.command) ?? (isRunning ? STILL_RUNNING : null);
   }
 
   protected override async completeSpec(
@@ -81,6 +99,15 @@ export class CronJobs extends SiteObjects<CronJob> {
       };
     };
   }
+}
+
+function findCrontabHabit(command: string): string | null {
+  if (command.includes('\\%')) {
+    return 'The command contains \\%. Unlike in a crontab, % needs no backslash here, and the shell gets the command unchanged.';
+  }
+  return command.includes('&>')
+    ? 'The command contains &>, which only bash knows. /bin/sh would run the command in the background, and every run would succeed at once. Write >FILE 2>&1 instead.'
+    : null;
 }
 
 function findObstacle({ name, state }: OwningSite, hasNode: boolean): string | null {

@@ -19,7 +19,7 @@ import { readRuns } from './cron-runs.js';
 
 @ApiTags('sites')
 @GrantedBy(OwningSiteOfRequest)
-@Controller('api/v1/cron-jobs/:id/runs')
+@Controller('api/v1/cron-jobs/:id')
 export class CronRunsController {
   constructor(
     private readonly jobs: CronJobs,
@@ -29,7 +29,7 @@ export class CronRunsController {
   ) {}
 
   /** Lists the last 20 runs of a cron job. */
-  @Get()
+  @Get('runs')
   @RequireScope('sites:read')
   @Shows(CronRunsView)
   @Refuses('not-found')
@@ -46,7 +46,7 @@ export class CronRunsController {
    * Runs a cron job now, even if it is disabled. The operation ends when the nodes have the request; the run then appears
    * in the list of runs.
    */
-  @Post()
+  @Post('runs')
   @RequireScope('sites:write')
   @HttpCode(202)
   @Creates('not-found')
@@ -59,6 +59,26 @@ export class CronRunsController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<OperationAnswer<object>> {
     const result = await this.changes.apply(this.jobs.runRequest(actor, id, query));
+    return this.answers.respond(reply, result, { waitSeconds, view: (job) => this.jobs.view(job) });
+  }
+
+  /**
+   * Stops the run in progress, and the background processes of earlier runs, with SIGTERM and 5 s later with SIGKILL.
+   * The operation ends when they have exited. The job's later runs take place as usual.
+   */
+  @Post('stop')
+  @RequireScope('sites:write')
+  @HttpCode(202)
+  @Creates('not-found')
+  @Operates(cronJobApi.bodies.view)
+  async stop(
+    @CurrentActor() actor: Actor,
+    @IdParam() id: string,
+    @Query() query: ChangeQuery,
+    @PreferWait() waitSeconds: number,
+    @Res({ passthrough: true }) reply: FastifyReply,
+  ): Promise<OperationAnswer<object>> {
+    const result = await this.changes.apply(this.jobs.stopRequest(actor, id, query));
     return this.answers.respond(reply, result, { waitSeconds, view: (job) => this.jobs.view(job) });
   }
 }

@@ -8,7 +8,7 @@ const RUNS_KEPT = 20;
 /** A run that is due later than this would count as the job's last run for too long. */
 const CLOCK_AHEAD_MAX_MS = 3_600_000;
 
-/** The states in which a run has an outcome of its own, as SQL. A missed or skipped run says nothing about the job. */
+/** The states in which a run has an outcome of its own, as SQL. A missed, skipped or stopped run says nothing about the job. */
 export const ENDED = `('succeeded', 'failed', 'timed-out', 'lost')`;
 
 const SUMMARY = `r.due_at AS "dueAt", r.trigger, r.state, (SELECT name FROM machine WHERE id = r.node_id) AS node,
@@ -82,7 +82,7 @@ export function readRuns(reader: EntityManager, jobId: string): Promise<CronRunV
   return rowsOf(reader, `SELECT ${SUMMARY}, r.output FROM cron_run r WHERE job_id = $1 ORDER BY due_at DESC`, [jobId]);
 }
 
-/** Returns the newest run of each of these jobs, by job id. */
+/** Returns the run in progress or else the newest run of each of these jobs, by job id. */
 export async function readLastRuns(
   reader: EntityManager,
   jobIds: readonly string[],
@@ -90,7 +90,7 @@ export async function readLastRuns(
   const rows = await rowsOf<CronRunSummaryView & { jobId: string }>(
     reader,
     `SELECT r.job_id AS "jobId", ${SUMMARY} FROM unnest($1::bpchar[]) job (id)
-     CROSS JOIN LATERAL (SELECT * FROM cron_run WHERE job_id = job.id ORDER BY due_at DESC LIMIT 1) r`,
+     CROSS JOIN LATERAL (SELECT * FROM cron_run WHERE job_id = job.id ORDER BY state = 'running' DESC, due_at DESC LIMIT 1) r`,
     [jobIds],
   );
   return new Map(rows.map(({ jobId, ...run }) => [jobId, run]));

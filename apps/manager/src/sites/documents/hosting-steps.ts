@@ -114,7 +114,7 @@ function siteSteps(was: ServedSite | undefined, is: ServedSite | undefined): Pla
     return [...end, ...restart, step(`purge the page cache of ${domain}`, 'it was requested')];
   }
   if (was !== undefined && isDeepStrictEqual({ ...was, cronJobs: [] }, { ...is, cronJobs: [] }))
-    return [step(`update the cron jobs of ${domain}`, 'they have changed, or a run was requested')];
+    return [step(`update the cron jobs of ${domain}`, 'they have changed, or a run was requested or stopped')];
   if (was !== undefined && isDeepStrictEqual({ ...was, uploadAccounts: [] }, { ...is, uploadAccounts: [] }))
     return [step(`update the upload accounts of ${domain}`, 'they have changed')];
   return [step(`serve ${domain}`, was === undefined ? 'the site is new' : 'its settings have changed')];

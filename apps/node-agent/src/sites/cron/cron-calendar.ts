@@ -17,11 +17,18 @@ interface Entry extends SiteJob {
 
 const CATCH_UP_MS = CRON_CATCH_UP_SECONDS * 1000;
 
-/** Knows the jobs of the sites that are not suspended, and which of their runs have become due. */
+/** The jobs of the sites that are not suspended. */
+export const listSiteJobs = (sites: readonly ServedSite[]): SiteJob[] =>
+  sites.flatMap((site) => (site.state === 'suspended' ? [] : (site.cronJobs ?? []).map((job) => ({ site, job }))));
+
+/** Whether a run must not start or continue. `job` is undefined if it was deleted, or its site was suspended. */
+export const mustStop = (run: JobRun, job: ServedCronJob | undefined): boolean =>
+  job === undefined || (job.stopRequestedAt !== undefined && run.dueMs <= Date.parse(job.stopRequestedAt));
+
+/** Knows the jobs that may run, and which of their runs have become due. */
 export class CronCalendar {
   private entries = new Map<string, Entry>();
   private sites: readonly ServedSite[] | null = null;
-  private activeSiteIds: ReadonlySet<string> = new Set();
   private lastMs = Number.NEGATIVE_INFINITY;
 
   constructor(private readonly log: Pick<Log, 'warn'>) {}
@@ -30,23 +37,15 @@ export class CronCalendar {
     return this.entries.get(jobId);
   }
 
-  mayRunJobs(siteId: string): boolean {
-    return this.activeSiteIds.has(siteId);
-  }
-
   update(sites: readonly ServedSite[]): void {
     if (sites === this.sites) return;
     this.sites = sites;
     const former = this.entries;
     this.entries = new Map();
-    const active = sites.filter(({ state }) => state !== 'suspended');
-    this.activeSiteIds = new Set(active.map(({ id }) => id));
-    for (const site of active) {
-      for (const job of site.cronJobs ?? []) {
-        const known = former.get(job.id);
-        const nextMs = known !== undefined && isSameSchedule(known.job, job) ? known.nextMs : undefined;
-        this.entries.set(job.id, { site, job, nextMs, takenRequest: known?.takenRequest });
-      }
+    for (const { site, job } of listSiteJobs(sites)) {
+      const known = former.get(job.id);
+      const nextMs = known !== undefined && isSameSchedule(known.job, job) ? known.nextMs : undefined;
+      this.entries.set(job.id, { site, job, nextMs, takenRequest: known?.takenRequest });
     }
   }
 

@@ -177,9 +177,61 @@ describe.runIf(process.getuid?.() === 0)('cron jobs', () => {
       await pass(MINUTE_MS);
       await poll(() => linesOf('runs')).toEqual(['run']);
       sites = sites.map((site) => ({ ...site, state: 'suspended', cronJobs: [] }));
-      await poll(states).toEqual(['failed']);
-      expect(outputOf('failed')).toContain('The run was stopped');
+      await poll(states).toEqual(['stopped']);
       await expect.poll(listProcesses).toEqual([]);
+    });
+
+    const changeJobs = (change: Partial<ServedCronJob>): void => {
+      sites = sites.map((site) => ({ ...site, cronJobs: site.cronJobs?.map((job) => ({ ...job, ...change })) }));
+    };
+
+    /** Does what the agent does with a new document, and returns when the agent would confirm it. */
+    async function confirmDocument(): Promise<void> {
+      const checks: (() => unknown)[] = [];
+      nodes[0]?.expectStops({ expect: (_delay, isInForce) => checks.push(() => isInForce(AbortSignal.abort())) });
+      await poll(() => checks.every((check) => check() === true)).toBe(true);
+    }
+
+    it.each([
+      ['in the foreground', "trap '' TERM; echo run >> runs; sleep 600"],
+      ['in the background', 'setsid sleep 600 >/dev/null 2>&1 & echo run >> runs'],
+    ])('leave no process %s once the deletion of their job is confirmed', async (_where, command) => {
+      serve([{ command }]);
+      await pass(MINUTE_MS);
+      await poll(() => linesOf('runs')).toEqual(['run']);
+      sites = sites.map((site) => ({ ...site, cronJobs: [] }));
+      await confirmDocument();
+      expect(await listProcesses()).toEqual([]);
+    });
+
+    it('are stopped on request, and run again at their next time', async () => {
+      serve([{ command: WAIT_FOR_GO }]);
+      await pass(MINUTE_MS);
+      await poll(() => linesOf('runs')).toEqual(['run']);
+      changeJobs({ stopRequestedAt: clock.now().toISOString() });
+      await confirmDocument();
+      expect([states(), await listProcesses()]).toEqual([['stopped'], []]);
+      await writeFile(home('go'), '');
+      await pass(MINUTE_MS);
+      await poll(states).toEqual(['stopped', 'succeeded']);
+    });
+
+    it('finish their work when their job is only disabled or changed', async () => {
+      serve([{ command: WAIT_FOR_GO }]);
+      await pass(MINUTE_MS);
+      await poll(() => linesOf('runs')).toEqual(['run']);
+      changeJobs({ schedule: null, command: 'true' });
+      await confirmDocument();
+      await writeFile(home('go'), '');
+      await poll(states).toEqual(['succeeded']);
+    });
+
+    it('report their output while they run', async () => {
+      serve([{ command: `echo exited 0 1; ${WAIT_FOR_GO}` }]);
+      await pass(MINUTE_MS);
+      await poll(() => reports.at(-1)).toMatchObject({ state: 'running', output: 'exited 0 1\n' });
+      await writeFile(home('go'), '');
+      await poll(() => reports.at(-1)).toMatchObject({ state: 'succeeded', output: 'exited 0 1\ndone\n' });
     });
 
     it('report readable text for huge output with invalid UTF-8 and a progress bar', async () => {

@@ -7,11 +7,12 @@ import {
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { CommandLine, CronRunners, JobRun, Runner, RunnerLog, RunnerOrder } from '#libs/host';
+import type { EffectSink } from '../../machine-state/pending-effects.js';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { WakeableLoop } from '../../shared/wakeable-loop.js';
 import type { StoreStates } from '../../storage/store-states.js';
-import { CronCalendar, type SiteJob } from './cron-calendar.js';
+import { CronCalendar, listSiteJobs, mustStop, type SiteJob } from './cron-calendar.js';
 import { describeLostRuns, describeOwnRun, describeRun, type RunReport } from './run-reports.js';
 
 export interface CronSchedulerOptions {
@@ -43,6 +44,7 @@ interface Active {
   readonly mode: Attempt['mode'];
   /** What has been reported. After the end of a run, its runner stays for as long as it has background processes. */
   reported: 'nothing' | 'start' | 'end';
+  reportedOutput?: string | null;
 }
 
 const TICK_MS = 1000;
@@ -90,6 +92,16 @@ export class CronScheduler {
     return this.loop.stop();
   }
 
+  /** Makes the confirmation of a new document wait until the runs that it stops have ended. */
+  expectStops(effects: EffectSink): void {
+    if (this.active.size === 0) return;
+    const jobs = new Map(listSiteJobs(this.options.node()?.sites ?? []).map(({ job }) => [job.id, job]));
+    const stopping = [...this.active].filter(([, { runner }]) => mustStop(runner.run, jobs.get(runner.run.jobId)));
+    if (stopping.length === 0) return;
+    void this.loop.wake();
+    effects.expect('A run of a cron job has not stopped yet.', () => !stopping.some(([key]) => this.active.has(key)));
+  }
+
   async tick(): Promise<void> {
     const node = this.options.node();
     if (node === null) return;
@@ -100,7 +112,7 @@ export class CronScheduler {
     let freeSlots = MAX_CLAIMING - [...this.active.values()].filter(({ reported }) => reported === 'nothing').length;
     for (const [key, attempt] of this.attempts) {
       const found = this.calendar.find(attempt.run.jobId);
-      if (found === undefined) this.attempts.delete(key);
+      if (found === undefined || mustStop(attempt.run, found.job)) this.attempts.delete(key);
       else if (this.nowMs() - attempt.run.dueMs > GIVE_UP_SECONDS[attempt.mode] * 1000) this.giveUp(attempt);
       else if (attempt.notBeforeMs <= this.nowMs() && !this.active.has(key)) {
         attempt.obstacle = this.findObstacle(found.site, freeSlots);
@@ -163,7 +175,8 @@ export class CronScheduler {
       const isOwn = log.stage === 'claimed' || log.stage === 'skipped';
       if (isOwn || !isAlive) this.reportProgress(active, log, isAlive, isOwn ? nodeId : null);
       if (isAlive) {
-        if (log.startedMs !== null && !this.calendar.mayRunJobs(runner.run.siteId)) await runners.stop(runner);
+        const { job } = this.calendar.find(runner.run.jobId) ?? {};
+        if (log.startedMs !== null && mustStop(runner.run, job)) await runners.stop(runner);
         continue;
       }
       this.active.delete(key);
@@ -180,10 +193,12 @@ export class CronScheduler {
     const { report } = this.options;
     const { run } = active.runner;
     const progress = isAlive && log.end === null && log.stage !== 'skipped' ? 'start' : 'end';
-    if (progress === active.reported) return;
+    const hasNewOutput = log.outputSoFar !== null && log.outputSoFar !== active.reportedOutput;
+    if (progress === active.reported && !hasNewOutput) return;
     if (active.reported === 'nothing') for (const lost of describeLostRuns(run, log)) report(lost);
     if (ownerId !== null) report(describeOwnRun(run, log, isAlive, ownerId));
     active.reported = progress;
+    active.reportedOutput = log.outputSoFar;
   }
 
   private followUp({ runner: { run }, mode }: Active, log: RunnerLog): void {

@@ -3,8 +3,6 @@ import type { JobRun, RunnerLog } from '#libs/host';
 
 export type RunReport = Omit<CronRunReport, 'at'>;
 
-const STOPPED = 'The run was stopped, because the site was suspended or the node stopped serving it.\n';
-
 /** Removes escape sequences and control characters, which a terminal would interpret. Each step of a progress bar gets a line. */
 const cleanOutput = (text: string): string =>
   text
@@ -34,11 +32,12 @@ export function describeOwnRun(run: JobRun, log: RunnerLog, isAlive: boolean, no
   const { end, startedMs } = log;
   const startedAt = startedMs === null ? null : new Date(startedMs).toISOString();
   if (log.stage === 'skipped') return describeRun(run, 'skipped', nodeId);
-  if (end === null)
-    return { ...describeRun(run, isAlive ? 'running' : 'lost', nodeId, log.errors.join('\n')), startedAt };
-  const { how, durationMs, exitStatus } = end;
-  const state = how === 'timed-out' ? how : how === 'exited' && exitStatus === 0 ? 'succeeded' : 'failed';
-  const output = how === 'stopped' ? `${end.output}\n${STOPPED}` : end.output;
+  if (end === null) {
+    const output = log.outputSoFar ?? log.errors.join('\n');
+    return { ...describeRun(run, isAlive ? 'running' : 'lost', nodeId, output), startedAt };
+  }
+  const { how, durationMs, exitStatus, output } = end;
+  const state = how === 'exited' ? (exitStatus === 0 ? 'succeeded' : 'failed') : how;
   return { ...describeRun(run, state, nodeId, output), startedAt, durationMs, exitStatus };
 }
 

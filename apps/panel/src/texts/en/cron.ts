@@ -8,6 +8,7 @@ export const cron = {
     runs: 'Runs',
     runsOf: (name: string) => `Runs of ${name}`,
     runNow: 'Run now',
+    stop: 'Stop the run',
     requested: 'The run was requested. It starts within a few seconds.',
     noRuns: 'This job has not run yet.',
     noOutput: 'No output.',
@@ -25,6 +26,7 @@ export const cron = {
       lost: 'Lost',
       skipped: 'Skipped',
       missed: 'Missed',
+      stopped: 'Stopped',
     },
     reasons: {
       lost: 'The server failed before the run ended. The run is not repeated.',

@@ -45,7 +45,7 @@ const RUN_COLUMNS: readonly Column<Run>[] = [
   { heading: 'LAST LINE', cell: ({ output }) => output?.trimEnd().split('\n').at(-1)?.slice(0, 60) ?? null },
 ];
 
-/** Adds `sites cron-jobs list | show | add | update | remove | run | runs | output`. */
+/** Adds `sites cron-jobs list | show | add | update | remove | run | stop | runs | output`. */
 export function addCronJobs(sites: Command, sessionOf: SessionOf, prompt: Prompt): void {
   const noun = sites.command('cron-jobs').alias('cron').description('manage the commands that sites run on a schedule');
   addKindCommands<Job, Job, ControlledOptions>(noun, sessionOf, {
@@ -70,6 +70,16 @@ export function addCronJobs(sites: Command, sessionOf: SessionOf, prompt: Prompt
       if (run.state !== 'succeeded') throw new OperationFailed(`The run of ${name} did not succeed.`, undefined);
     });
 
+  asChange(noun.command('stop <site> <name>'))
+    .description('stop the run in progress, and the background processes of earlier runs')
+    .action(async (site: string, name: string, options: ChangeOptions, command: Command) => {
+      const session = sessionOf(command);
+      const id = await findJobId(session, site, name);
+      const params = { path: { id }, header: idempotent(), query: changeQuery(options) };
+      const { body } = unwrap(await session.api.POST('/api/v1/cron-jobs/{id}/stop', { params }));
+      await reportChange(session, body, options);
+    });
+
   noun
     .command('runs <site> <name>')
     .description('list the last runs of a job')
@@ -80,12 +90,12 @@ export function addCronJobs(sites: Command, sessionOf: SessionOf, prompt: Prompt
 
   noun
     .command('output <site> <name>')
-    .description('print the output of the last run that was started and has ended')
+    .description('print the output of the last run that was started, also while it is in progress')
     .action(async (site: string, name: string, _options: unknown, command: Command) => {
       const session = sessionOf(command);
       const runs = await readRuns(session, await findJobId(session, site, name));
-      const run = runs.find(({ state }) => !['running', 'skipped', 'missed'].includes(state));
-      if (run === undefined) throw new OperationFailed(`No run of ${name} has ended yet.`, undefined, EXIT.notFound);
+      const run = runs.find(({ state }) => state !== 'skipped' && state !== 'missed');
+      if (run === undefined) throw new OperationFailed(`No run of ${name} has started yet.`, undefined, EXIT.notFound);
       printRun(session, run);
     });
 }

@@ -34,6 +34,7 @@ const SHOWN: Readonly<Record<Run['state'], ShownState>> = {
   lost: 'down',
   skipped: 'degraded',
   missed: 'degraded',
+  stopped: 'degraded',
 };
 
 export function RunLabel({ state }: { state: Run['state'] }): ReactElement {
@@ -41,7 +42,7 @@ export function RunLabel({ state }: { state: Run['state'] }): ReactElement {
 }
 
 function Output({ run: { state, output } }: { run: Run }): ReactElement | null {
-  if (state === 'running') return null;
+  if (state === 'running' && output === '') return null;
   if (state === 'lost' || state === 'skipped') return <p className="soft">{t.reasons[state]}</p>;
   if (output === null || output === '') return <p className="soft">{output === null ? t.hiddenOutput : t.noOutput}</p>;
   return (
@@ -72,7 +73,7 @@ function RunEntry({ run }: { run: Run }): ReactElement {
   );
 }
 
-/** The last runs of a cron job with their output, and the button that runs the job now. */
+/** The last runs of a cron job with their output, and the buttons that run and stop the job. */
 export function CronRunsDialog({ job, onClose }: { job: Schemas['CronJobView']; onClose: () => void }): ReactElement {
   const id = useId();
   const params = { path: { id: job.id } };
@@ -82,6 +83,8 @@ export function CronRunsDialog({ job, onClose }: { job: Schemas['CronJobView']; 
     refetchInterval: POLL_MS,
   });
   const request = useMutation({ mutationFn: () => answerOf(api.POST('/api/v1/cron-jobs/{id}/runs', { params })) });
+  const stop = useMutation({ mutationFn: () => answerOf(api.POST('/api/v1/cron-jobs/{id}/stop', { params })) });
+  const isRunning = runs.data?.items.some(({ state }) => state === 'running') === true;
   const requestedAt = request.data?.object?.status.runRequestedAt;
   const isAwaited = requestedAt !== undefined && runs.data?.items.some(({ dueAt }) => dueAt === requestedAt) !== true;
   return (
@@ -89,6 +92,7 @@ export function CronRunsDialog({ job, onClose }: { job: Schemas['CronJobView']; 
       <ModalHeader title={t.runsOf(job.name)} labelId={id} />
       <ModalBody tabIndex={0} aria-label={t.runs}>
         {request.error !== null && <ProblemCard error={request.error} />}
+        {stop.error !== null && <ProblemCard error={stop.error} />}
         {isAwaited && <Alert isInline isPlain isLiveRegion component="h2" variant="info" title={t.requested} />}
         <Loaded query={runs}>
           {({ items }) => (
@@ -111,6 +115,17 @@ export function CronRunsDialog({ job, onClose }: { job: Schemas['CronJobView']; 
         >
           {t.runNow}
         </ActionButton>
+        {isRunning && (
+          <ActionButton
+            scope="sites:write"
+            object={grantedSite({ id: job.siteId })}
+            variant="secondary"
+            isLoading={stop.isPending}
+            onClick={() => stop.mutate()}
+          >
+            {t.stop}
+          </ActionButton>
+        )}
         <Button variant="link" onClick={onClose}>
           {t.close}
         </Button>
