@@ -10,6 +10,7 @@ import { healthCheckSpec, SMS_CHECK_SYSTEM_ID, type SmsAccount } from '#libs/con
 import { freePort } from '#libs/testing';
 import { createProbeTools, SpawnRunner } from '#libs/host';
 import { Session, STATUS } from '#libs/smpp';
+import { hashPassword } from '#libs/sms';
 import { TEMPLATES } from '../../../apps/manager/src/load-balancing/services/templates/service-templates.js';
 import { Gateway } from '../../../apps/sms-gateway/src/gateway.js';
 import { newCertificate } from './harness/certificate.js';
@@ -116,6 +117,16 @@ describe('gateways behind a virtual IP', () => {
     await cluster.pool.query('UPDATE sms.gateway SET keep_binds = 2 WHERE machine_id = $1', [cluster.machineId('one')]);
     await expect.poll(() => bound.map(({ isOpen }) => isOpen)).toEqual([true, true, false]);
     expect((await cluster.pool.query('SELECT FROM sms.gateway WHERE keep_binds IS NOT NULL')).rowCount).toBe(0);
+  });
+
+  it.each(['is removed', 'gets a new password'])('close the binds of an account that %s', async (fate) => {
+    const { accounts } = cluster.section;
+    const session = await bind();
+    const passwordHash = await hashPassword('the next password');
+    await (fate === 'is removed' ? cluster.configure({ accounts: [] }) : changeAccount({ passwordHash }));
+    await expect.poll(() => session.isOpen).toBe(false);
+    await cluster.configure({ accounts });
+    await vi.waitFor(() => bind());
   });
 
   it('drain by throttling, answering the open window and unbinding, and refuse no HTTP request', async () => {
