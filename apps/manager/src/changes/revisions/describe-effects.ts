@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { findKind, nounOf } from '#libs/kinds';
 import type { Actor } from '../../platform/actor/actor.js';
 import type { ObjectPair } from '../model/revision.js';
+import { isJson } from '../../platform/common/is-json.js';
 import type { ComparedObjectView, EffectView, FieldChangeView } from './revision.dto.js';
 import { toComparedView } from './revision.view.js';
 
@@ -36,14 +37,11 @@ function describeObject({ type, name, change, fields }: ComparedObjectView): str
   return `Changes ${object}: ${changes.join('; ')}.`;
 }
 
-const isRecord = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Descends into a column that holds several settings. */
 function splitField(whole: FieldChangeView): FieldChangeView[] {
   const { field } = whole;
   const [before, after] = [whole.before ?? {}, whole.after ?? {}];
-  if (!isRecord(before) || !isRecord(after)) return [whole];
+  if (!isJson(before) || !isJson(after)) return [whole];
   const prefix = field === 'spec' || field === 'settings' ? '' : `${field} `;
   const inner = Object.keys({ ...before, ...after })
     .filter((name) => !isDeepStrictEqual(before[name] ?? null, after[name] ?? null))

@@ -2,11 +2,9 @@ import { isDeepStrictEqual } from 'node:util';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { actions, adviceOf, advise, DomainError, ERROR_CATALOGUE, type ErrorCode, readRemedy } from '#libs/errors';
 import { isApiCall } from '../api-call.js';
+import { isJson, type Json } from '../../common/is-json.js';
 import { remoteAddressOf } from '../remote-address.js';
 import { invalidInput } from '../problems/validation.pipe.js';
-
-type Json = Record<string, unknown>;
-const isJson = (value: unknown): value is Json => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Read-only fields. A body that contains one of them is a whole object that the client read earlier. */
 const OWN = ['id', 'revision', 'createdAt', 'updatedAt', 'status'];
