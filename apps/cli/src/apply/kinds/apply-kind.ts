@@ -46,18 +46,6 @@ export const withNulls = (names: readonly string[], settings: Json): Json => ({
   ...settings,
 });
 
-/** Fills in the fields that the API omits until they are set, with the defaults in `unset`, so that they compare. */
-export const withUnsetFields = (unset: Json, kind: ApplyKind): ApplyKind => ({
-  ...kind,
-  read: async (session, nodes) =>
-    new Map(
-      [...(await kind.read(session, nodes))].map(([identity, object]) => [
-        identity,
-        { ...object, spec: { ...unset, ...object.spec } },
-      ]),
-    ),
-});
-
 type PageOf = (session: Session) => Parameters<typeof listAll<ObjectView>>[0];
 
 /** Reads a whole API list, keyed by name. Without permission, it prints a note and treats the list as empty. */
@@ -92,4 +80,24 @@ export const namedKind = (read: ApplyKind['read']): ApplyKind => ({
 export const fixedNameKind = (read: ApplyKind['read']): ApplyKind => ({
   ...namedKind(read),
   changeOf: (body) => without(body, 'name'),
+});
+
+/**
+ * The handling of settings that always exist, and so are only updated. The API omits those in `optional` while they
+ * are off.
+ */
+export const settingsKind = (
+  what: Kind,
+  optional: readonly string[],
+  get: (session: Session) => Promise<ObjectView>,
+): ApplyKind => ({
+  isTagged: false,
+  naming: { pointer: '', example: '' },
+  identityOf: () => '',
+  changeOf: (body) => without(body, 'name'),
+  documentOf: (_identity, { spec }) => ({ spec }),
+  read: async (session) => {
+    const seen = await readable(session, what, async () => [toPresent(await get(session))]);
+    return new Map(seen.map((object) => ['', { ...object, spec: withNulls(optional, object.spec) }]));
+  },
 });

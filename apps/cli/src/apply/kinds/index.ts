@@ -10,7 +10,7 @@ import { policy } from './policy.js';
 import { redundancyGroup } from './redundancy-group.js';
 import { redundancy } from './redundancy.js';
 import { site } from './site.js';
-import { smsAccount, smsBlockList, smsLink, smsSettings } from './sms.js';
+import { smsBlockList, smsLink, smsSettings } from './sms.js';
 import { store } from './store.js';
 import { uploadAccount } from './upload-account.js';
 import { user } from './user.js';
@@ -29,7 +29,6 @@ const SPECIAL: Readonly<Partial<Record<Kind, ApplyKind>>> = {
   'upload-account': uploadAccount,
   'dns-zone': dnsZone,
   'sms-settings': smsSettings,
-  'sms-account': smsAccount,
   'sms-link': smsLink,
   'sms-block-list': smsBlockList,
   redundancy,

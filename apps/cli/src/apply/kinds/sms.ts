@@ -2,18 +2,12 @@ import { unwrap } from '#libs/api-client';
 import { httpReceipts, transportShapeOf } from '#libs/contracts';
 import { kindOf } from '#libs/kinds';
 import { listAll } from '../../lookup.js';
-import { isJson, part, without } from '../kinds.js';
+import { isJson, part } from '../kinds.js';
 import { toPresent } from '../present-object.js';
-import { type ApplyKind, namedKind, readable, withNulls, withUnsetFields } from './apply-kind.js';
+import { type ApplyKind, namedKind, readable, settingsKind, withNulls } from './apply-kind.js';
 import { describedKind } from './described.js';
 
-/** Passwords are never exported. A document without a password keeps the current password. */
-export const smsAccount = withUnsetFields(
-  { compatibleApis: [], callbackHosts: [], httpPort: null, alphabet: 'gsm', allowsShortCodes: false },
-  describedKind(kindOf('sms-account')),
-);
-
-const link = withUnsetFields({ country: null }, describedKind(kindOf('sms-link')));
+const link = describedKind(kindOf('sms-link'));
 
 export const smsLink: ApplyKind = {
   ...link,
@@ -43,19 +37,8 @@ export const smsBlockList: ApplyKind = {
   }),
 };
 
-/** These settings always exist, so they are only updated. */
-const settings: ApplyKind = {
-  isTagged: false,
-  naming: { pointer: '', example: '' },
-  identityOf: () => '',
-  changeOf: (body) => without(body, 'name'),
-  documentOf: (_identity, { spec }) => ({ spec }),
-  read: async (session) => {
-    const seen = await readable(session, 'sms-settings', async () => [
-      unwrap(await session.api.GET('/api/v1/sms/settings')).body,
-    ]);
-    return new Map(seen.map((view) => ['', toPresent(view)]));
-  },
-};
-
-export const smsSettings = withUnsetFields({ certificate: null }, settings);
+export const smsSettings = settingsKind(
+  'sms-settings',
+  ['certificate'],
+  async ({ api }) => unwrap(await api.GET('/api/v1/sms/settings')).body,
+);

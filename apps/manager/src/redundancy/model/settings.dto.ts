@@ -41,10 +41,10 @@ export class RedundancySpecView {
   @ApiPropertyOptional({ type: TieBreakerSpec })
   tieBreaker?: TieBreakerSpec;
 
-  /** Whether the IPv4 addresses of roles move with a MAC address. Off if absent. */
+  /** Whether the IPv4 addresses of roles move with a MAC address. */
   usesVirtualMac?: boolean;
 
-  /** Whether holders check that their router follows a failover. Off if absent. */
+  /** Whether holders check that their router follows a failover. */
   checksRouter?: boolean;
 
   /** The addresses that count as movable without a proof by the router check. */

@@ -48,7 +48,8 @@ export function redundancyView(snapshot: RolesSnapshot, balancing: Balancing, ob
     addresses: roles.flatMap((role) => addressViews(snapshot, role)),
     resources: resourceViews(snapshot, roles, balancing),
   };
-  return { id, revision, createdAt, updatedAt, spec, status };
+  const unset = { usesVirtualMac: false, checksRouter: false, movableAddresses: [] };
+  return { id, revision, createdAt, updatedAt, spec: Object.assign(unset, spec), status };
 }
 
 function estimateFailover(snapshot: RolesSnapshot, leaseSeconds: number): { usual: number; worst: number } {

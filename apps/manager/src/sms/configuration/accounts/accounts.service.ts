@@ -118,6 +118,12 @@ export class SmsAccounts extends KindObjects<SmsAccountEntity, WrittenAccount> {
 
 function showAccount({ passwordHash: _hash, callback, mailPort, ...spec }: SmsAccountSpec): ShownAccount {
   return {
+    // These fields are stored only once they have been set.
+    compatibleApis: [],
+    callbackHosts: [],
+    httpPort: null,
+    alphabet: 'gsm',
+    allowsShortCodes: false,
     ...spec,
     mailPort: mailPort ?? null,
     password: null,

@@ -123,4 +123,8 @@ export class SmsLinks extends KindObjects<SmsLinkEntity, WrittenLink> {
   }
 }
 
-const showLink = (spec: SmsLinkSpec): ShownLink => ({ ...spec, transport: shownTransport(spec.transport) });
+const showLink = (spec: SmsLinkSpec): ShownLink => ({
+  country: null,
+  ...spec,
+  transport: shownTransport(spec.transport),
+});
