@@ -62,7 +62,8 @@ export function TextField({
   min,
   max,
   placeholder,
-  autoComplete = 'off',
+  // Browsers ignore `off` for passwords, and would fill in the user's own.
+  autoComplete = type === 'password' ? 'new-password' : 'off',
   autoFocus,
   ...field
 }: TextFieldProps): ReactElement {
