@@ -61,7 +61,7 @@ function editsOf(document: SourceDocument, present: PresentState, terms: PlanOpt
       faults.push({ place: document.place(missing.pointer), ...missing });
       return [];
     }
-    const tags = [...(tagsOf(body) ?? []).filter((tag) => !MARK.test(tag)), markOf(terms.set)];
+    const tags = [...(tagsOf(body) ?? []), markOf(terms.set)];
     const own = rules.creationOf?.(body) ?? body;
     const created = rules.isTagged ? { ...own, tags } : own;
     return [{ ...common, action: 'create', id: null, revision: null, body: created, before: null }];
@@ -83,12 +83,13 @@ function updateOf({ kind, body }: SourceDocument, object: PresentObject): Json {
     ...APPLY_KINDS[kind].changeOf(rest, object),
     // Tags are never sent for the cluster, which has none. For other kinds that have no tags, the tags are sent anyway,
     // and the API reports the error.
-    ...(named !== null && kind !== 'cluster' ? { tags: [...named.filter((tag) => !MARK.test(tag)), ...kept] } : {}),
+    ...(named !== null && kind !== 'cluster' ? { tags: [...named, ...kept] } : {}),
   };
 }
 
-const tagsOf = ({ tags }: Json): string[] | null =>
-  Array.isArray(tags) ? tags.filter((tag): tag is string => typeof tag === 'string') : null;
+/** The tags of a document, without marks. Invalid ones pass through, so that the API reports them. */
+const tagsOf = ({ tags = null }: Json): unknown[] | null =>
+  tags === null ? null : [tags].flat().filter((tag) => typeof tag !== 'string' || !MARK.test(tag));
 
 /**
  * Deletes objects that `apply` created in this set and that are no longer in the documents. Dependent objects come

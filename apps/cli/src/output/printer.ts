@@ -70,7 +70,7 @@ export class Printer {
   /** Prints documents as a YAML stream, or as one JSON array. */
   documents(documents: readonly object[]): void {
     if (this.format === 'json') this.#document(documents);
-    else this.#line(documents.map((one) => `---\n${stringify(one).trimEnd()}`).join('\n'));
+    else this.#line(documents.map((one) => `---\n${toYaml(one)}`).join('\n'));
   }
 
   /** Prints one item of a stream as a line of text, a line of JSON, or a YAML document. */
@@ -78,7 +78,7 @@ export class Printer {
     if (this.#isForPeople) this.#line(line);
     else if (this.format === 'name') this.#name(answer);
     else if (this.format === 'json') this.#line(JSON.stringify(answer));
-    else this.#line(`---\n${stringify(answer).trimEnd()}`);
+    else this.#line(`---\n${toYaml(answer)}`);
   }
 
   /** Prints the output of another program as it is, whatever the format. */
@@ -109,13 +109,16 @@ export class Printer {
   }
 
   #document(value: unknown): void {
-    this.#line(this.format === 'json' ? JSON.stringify(value, null, 2) : stringify(value).trimEnd());
+    this.#line(this.format === 'json' ? JSON.stringify(value, null, 2) : toYaml(value));
   }
 
   #line(text: string): void {
     this.streams.out(`${text}\n`);
   }
 }
+
+/** Also quotes what only YAML 1.1 takes for a boolean or a number, such as NO and 12:30, because Ansible reads that. */
+const toYaml = (value: unknown): string => stringify(value, { compat: 'yaml-1.1' }).trimEnd();
 
 /** For the response to a change, returns the name of the changed object. */
 function nameOf(value: unknown): string | null {

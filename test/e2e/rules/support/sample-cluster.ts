@@ -111,9 +111,13 @@ export class SampleCluster {
     return parseDocuments(out);
   }
 
-  async apply(documents: readonly Json[], ...args: string[]): Promise<CliResult> {
+  apply(documents: readonly Json[], ...args: string[]): Promise<CliResult> {
+    return this.applyText(documents.map((document) => stringify(document)).join('---\n'), ...args);
+  }
+
+  async applyText(text: string, ...args: string[]): Promise<CliResult> {
     const file = join(this.directory, 'documents.yaml');
-    await writeFile(file, documents.map((document) => stringify(document)).join('---\n'));
+    await writeFile(file, text);
     return this.cli('apply', '-f', file, ...args);
   }
 

@@ -12,6 +12,7 @@ import type { SourceDocument } from '../../apply/source-document.js';
 import { EditRequests, type Preview, type SetAnswer } from '../../apply/preview.js';
 import { renderPreview } from '../../apply/render.js';
 import { documentsOf } from '../../apply/export.js';
+import { resolveSiteNames } from '../../apply/site-names.js';
 import { readSources } from '../../apply/sources.js';
 import { isResuming, keepSuspended } from '../../apply/suspensions.js';
 import { commaList, many } from '../../options.js';
@@ -64,7 +65,7 @@ export function addApply(
       // object in the set.
       if (documents.length === 0) throw new UsageError(`No documents in ${sourceOf(options)}: nothing was changed.`);
       const present = await readPresent(session, kindsOf(documents, options.prune === true));
-      const plan = planOf(documents, present, {
+      const plan = planOf(resolveSiteNames(documents, present), present, {
         set: options.set,
         prune: options.prune === true,
         environment: world.environment,
@@ -112,10 +113,11 @@ export function addApply(
 const sourceOf = ({ filename }: ApplyOptions): string =>
   filename.map((path) => (path === '-' ? 'standard input' : path)).join(', ');
 
-/** Policies are fetched along with services, because services refer to them. */
+/** Policies and sites are fetched along with the objects that refer to them. */
 function kindsOf(documents: readonly SourceDocument[], prune: boolean): Set<Kind> {
   const kinds = new Set<Kind>(documents.map(({ kind }) => kind));
   if (kinds.has('virtual-service')) kinds.add('policy');
+  if (documents.some(({ body }) => 'site' in body)) kinds.add('site');
   if (prune) for (const kind of KINDS) if (APPLY_KINDS[kind].isTagged) kinds.add(kind);
   return kinds;
 }

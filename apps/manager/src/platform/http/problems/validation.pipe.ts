@@ -47,6 +47,9 @@ function firstMessage(
   if (value === undefined) return 'is missing';
   const type = Object.keys(TYPES).find((rule) => failed.includes(rule));
   const message = constraints[type ?? failed.at(-1) ?? ''] ?? 'is not valid';
+  // YAML reads 2027 and 8.2 as numbers. The pattern's own message would ask for what the user has written.
+  const number = failed.includes('matches') ? [value].flat().find((one) => typeof one === 'number') : undefined;
+  if (type === undefined && number !== undefined) return wrongType('text', number);
   if (message.startsWith(EACH)) return message.replace(`${EACH}${property}`, 'each entry');
   if (type !== undefined) return wrongType(TYPES[type] ?? '', value);
   return message.startsWith(`${property} `) ? message.slice(property.length + 1) : message;
