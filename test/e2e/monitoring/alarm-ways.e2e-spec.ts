@@ -16,6 +16,7 @@ import { WriteProbe } from '../../../apps/manager/src/monitoring/probes/write-pr
 import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
 import { RedisRuns } from '../../../apps/manager/src/platform/redis/redis-runs.js';
 import { AlarmsService } from '../../../apps/manager/src/records/alarms/alarms.service.js';
+import { keepAlarms } from '../../../apps/manager/src/records/alarms/keep-alarms.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
 import { DatabaseProxy } from '../harness/database-proxy.js';
 import { TestDatabase } from '../harness/database.js';
@@ -288,5 +289,21 @@ describe.runIf(process.getuid?.() === 0)('a manager that cannot do its job', () 
     await expect
       .poll(readiness, PATIENCE)
       .toMatchObject({ code: 503, status: 'not-ready', database: 'ok', queue: 'unreachable' });
+  });
+});
+
+it('an alarm gets a changed hint without being raised again', async () => {
+  await raise('late');
+  const alarms = manager.app.get(AlarmsService, { strict: false });
+  const parts = { alarms, transactor: manager.app.get(Transactor, { strict: false }) };
+  const known = (await alarms.raised('drain-deadline')).get(NODE)!;
+  const subject = { type: 'node', id: NODE, name: 'sms-1' } as const;
+  await keepAlarms(parts, 'drain-deadline', [
+    { code: 'drain-deadline', severity: 'error', subject, message: 'late', hint: 'Wait.' },
+  ]);
+  expect((await alarms.raised('drain-deadline')).get(NODE)).toMatchObject({
+    id: known.id,
+    hint: 'Wait.',
+    occurrences: known.occurrences,
   });
 });
