@@ -75,7 +75,7 @@ describe('the domains that a grant can add', () => {
     '*.github.io',
   ])('exclude %s', async (domain) => {
     const refused = problemOf(await customer.patch(site, { spec: { domains: [...OWN, domain] } }));
-    expect(refused).toMatchObject({ code: 'forbidden', hint: expect.stringContaining('sites:write') as string });
+    expect(refused).toMatchObject({ code: 'forbidden', hint: expect.stringContaining('operator') as string });
   });
 
   it.each([

@@ -1,7 +1,7 @@
 import { type CanActivate, type ExecutionContext, Injectable, type Type } from '@nestjs/common';
 import { ModuleRef, Reflector } from '@nestjs/core';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { DomainError } from '#libs/errors';
+import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import { AuditService } from '../../records/audit/audit.service.js';
 import { type Actor, mayDo } from '../../platform/actor/actor.js';
 import {
@@ -14,6 +14,7 @@ import {
 import { grantedObject, type GrantedThing } from '../../platform/actor/granted-object.js';
 import { AccessWatch } from './access-watch.js';
 import { assertOwnPassword } from './one-time-password.js';
+import { nameRefusedAction } from './refused-action.js';
 import type { Scope } from '../../platform/actor/scopes.js';
 
 const READ_METHODS = new Set(['GET', 'HEAD', 'OPTIONS']);
@@ -39,7 +40,7 @@ export class ScopeGuard implements CanActivate {
     );
     if (required === null) return true;
     const request = context.switchToHttp().getRequest<FastifyRequest>();
-    const { actor, method, url } = request;
+    const { actor, method } = request;
     if (actor === undefined) throw new DomainError('unauthenticated', 'No credentials were sent.');
     if (this.reflector.get<true | undefined>(ONE_TIME_PASSWORD, context.getHandler()) !== true)
       assertOwnPassword(actor);
@@ -48,10 +49,11 @@ export class ScopeGuard implements CanActivate {
       this.watchRequest(actor, required, context);
       return true;
     }
-    if (!READ_METHODS.has(method)) await this.record(actor, method, url);
+    if (!READ_METHODS.has(method)) await this.record(actor, request);
     const who = actor.tokenName === null ? `User ${actor.userName} (${actor.role})` : `Token ${actor.tokenName}`;
     throw new DomainError('forbidden', `${who} lacks the scope ${required.join(' or ')}.`, {
       hint: 'Ask an admin for a role, a grant or a token with this scope.',
+      forOwner: `You have no access to this. ${ASK_PROVIDER}`,
     });
   }
 
@@ -87,9 +89,12 @@ export class ScopeGuard implements CanActivate {
       : this.modules.get(thing, { strict: false }).findObject(request);
   }
 
-  private async record(actor: Actor, method: string, url: string): Promise<void> {
-    const path = (url.split('?')[0] ?? '').slice(0, 200);
-    const subject = { type: 'route', id: path, name: path };
-    await this.audit.refused({ actor, action: method.toLowerCase(), subject, result: 'forbidden' });
+  private async record(actor: Actor, { method, routeOptions, params }: FastifyRequest): Promise<void> {
+    const { action, type } = nameRefusedAction(method, routeOptions.url ?? '');
+    const [given = ''] = Object.values(params as Record<string, string>);
+    // The request has not been validated yet, so its path can contain anything.
+    const id = /^\w{1,26}$/.test(given) ? given : '';
+    const subject = { type, id, name: (await this.audit.findSubjectName(type, id)) ?? id };
+    await this.audit.refused({ actor, action, subject, result: 'forbidden' });
   }
 }

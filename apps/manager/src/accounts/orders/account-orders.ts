@@ -13,7 +13,6 @@ import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { DomainClaim } from '../../sites/core/domain-claim.js';
 import { releaseDomain, requireDomain } from '../../sites/core/domain-ownership.js';
-import { ASK_AN_OPERATOR } from '../../sites/core/granted-change.js';
 import type { SiteView } from '../../sites/core/site.dto.js';
 import { SiteViews } from '../../sites/core/site-views.js';
 import { SitesService } from '../../sites/core/sites.service.js';
@@ -48,7 +47,9 @@ export class AccountOrders {
     const { name, plan = '', email = '', externalId = '', login = name, password } = order;
     const domain = requireDomain(order.domain);
     if (order.takesOverDomain === true && !actor.scopes.has('sites:write'))
-      throw new DomainError('forbidden', 'Only an operator can take a domain from other customers.', ASK_AN_OPERATOR);
+      throw new DomainError('forbidden', 'Only an operator can take a domain from other customers.', {
+        hint: 'Send the order with a token that also has the scope sites:write.',
+      });
     const id = newId(this.clock.now());
     const account = this.accounts.creation(actor, { name, spec: { plan, email, externalId } }, { dryRun }, id);
     const user = await this.logins.saving(

@@ -3,6 +3,7 @@ import type { EntityManager } from 'typeorm';
 import { type Actor, recordedActor } from '../../platform/actor/actor.js';
 import { newId } from '../../platform/common/new-id.js';
 import { Clock } from '../../platform/config/clock.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { OperationSubject } from '../operations/operation.js';
 import { AuditEntity } from './audit.entity.js';
@@ -72,6 +73,14 @@ export class AuditService {
   /** Records a rejected request in a separate transaction. */
   async refused(record: Omit<AuditRecord, 'before' | 'after' | 'operationId'>): Promise<void> {
     await this.transactor.run((tx) => this.append(tx, { ...record, before: null, after: null, operationId: null }));
+  }
+
+  /** Returns the name under which an object last had an operation, or null if it had none. */
+  async findSubjectName(type: string, id: string): Promise<string | null> {
+    if (id === '') return null;
+    const sql = `SELECT subject_name AS name FROM operation WHERE subject_type = $1 AND subject_id = $2
+      ORDER BY id DESC LIMIT 1`;
+    return (await rowsOf<{ name: string }>(this.transactor.reader, sql, [type, id]))[0]?.name ?? null;
   }
 
   /** Recomputes the whole chain. */

@@ -18,7 +18,7 @@ const SHARED: readonly (readonly [name: Shared, noun: string])[] = [
 ];
 type Shared = 'quotaBytes' | 'virtualIp' | SiteSettingName;
 
-export const ASK_AN_OPERATOR = { hint: 'Ask somebody whose role has the scope sites:write.' } as const;
+export const ASK_AN_OPERATOR = { hint: 'Ask an operator, or your hosting provider.' } as const;
 
 /** Refuses changes to shared resources from an actor who has only a grant on the site. */
 export function assertNoSharedSettings(

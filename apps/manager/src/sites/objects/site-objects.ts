@@ -136,7 +136,9 @@ export abstract class SiteObjects<Row extends SiteObjectEntity> extends KindObje
     const { id, name, state } = site;
     // The route's guard has checked this, but a domain can have moved to another site since.
     if (!mayDo(actor, 'sites:write', objectName('site', id))) {
-      throw new DomainError('forbidden', `Changing the site ${name} needs the scope sites:write.`);
+      throw new DomainError('forbidden', `Changing the site ${name} needs the scope sites:write.`, {
+        forOwner: 'You have no access to this site.',
+      });
     }
     if (state === 'suspended') assertNotStoppedByOperator(actor, site, `change its ${this.api.kind.plural}`);
     if (state !== 'archived') return;
