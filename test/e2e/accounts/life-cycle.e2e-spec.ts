@@ -327,6 +327,43 @@ describe('terminating an account', () => {
     expect((await customer.get('/users/me')).status).toBe(401);
     await requireAccepted(billing.post('/account-orders', { name: 'gone', domain: 'gone.example' }));
   });
+
+  it('says that its deleted site keeps the domain from a new order, and what to do', async () => {
+    const { path, sitePath } = await orderAccount(cluster, 'left');
+    await requireAccepted(billing.patch(path, { spec: { state: 'terminated' } }));
+    const order = () => billing.post('/account-orders', { name: 'returned', domain: 'left.example' });
+    expect(problemOf(await order())).toMatchObject({
+      detail: expect.stringContaining('a deleted site of the terminated account left keeps left.example') as string,
+      hint: expect.stringMatching(/purge the deleted site.*resume the account left/) as string,
+    });
+    await requireAccepted(admin.post(`${sitePath}/purge`, { confirm: 'left' }));
+    await requireAccepted(order());
+  });
+
+  it('says that its sites stay deleted when it is resumed', async () => {
+    const { path } = await orderAccount(cluster, 'back');
+    await requireAccepted(billing.patch(path, { spec: { state: 'terminated' } }));
+    expect((await billing.patch(path, { spec: { state: 'active' } })).body).toMatchObject({
+      hint: "The account's sites stay deleted until you restore them: back.",
+    });
+  });
+});
+
+describe("a customer's change to another customer's site", () => {
+  it('is refused without a word about scopes, and audited with its action and the site', async () => {
+    const [{ customer }, { sitePath, siteId }] = [
+      await orderAccount(cluster, 'nosy'),
+      await orderAccount(cluster, 'private'),
+    ];
+    await requireAccepted(admin.patch(sitePath, { tags: ['private'] }));
+    const refusal = await customer.delete(sitePath, { ...ANY, prefer: 'owner-wording' });
+    expect([refusal.status, refusal.text.includes('scope')]).toEqual([403, false]);
+    expect((await admin.get(`/audit?subjectId=${siteId}&limit=1`)).body).toMatchObject({
+      items: [
+        { action: 'site.delete', subjectName: expect.stringContaining('private') as string, result: 'forbidden' },
+      ],
+    });
+  });
 });
 
 describe('a sign-in link', () => {

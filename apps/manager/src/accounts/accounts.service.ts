@@ -38,7 +38,11 @@ export class Accounts extends KindObjects<AccountEntity, Partial<AccountSpec>> {
   override async hint({ id, spec }: AccountEntity): Promise<string | null> {
     const { reader } = this.services.transactor;
     const excess = describeExcess(await findPlan(reader, spec.plan), await readTotals(reader, id));
-    return excess.length === 0 ? null : `${excess.join(' ')} The account keeps what it has, but cannot add to it.`;
+    if (excess.length > 0) return `${excess.join(' ')} The account keeps what it has, but cannot add to it.`;
+    const sites = await reader.find(SiteEntity, { where: { accountId: id }, order: { name: 'ASC' } });
+    if (spec.state === 'terminated' || sites.length === 0 || sites.some(({ state }) => state !== 'archived'))
+      return null;
+    return `The account's sites stay deleted until you restore them: ${namesIn(sites)}.`;
   }
 
   override modification(

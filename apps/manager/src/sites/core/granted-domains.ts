@@ -1,6 +1,7 @@
 import { DomainError } from '#libs/errors';
 import { servedNames, shownDomain } from '#libs/sites';
 import type { EntityManager } from 'typeorm';
+import { readAccounts } from '../../accounts/model/account.js';
 import { type Actor, mayDo } from '../../platform/actor/actor.js';
 import { objectName } from '../../platform/actor/granted-object.js';
 import { readClusterNames } from './cluster-names.js';
@@ -46,6 +47,8 @@ export async function admitDomains(
       claims.find((one) => one.isOfCluster && serves(domain, one.name)) ??
       findRival(name, claims) ??
       claims.find((one) => !isProven && !one.isOwn && name !== domain && isAtOrBelow(one.name, name));
+    if (rival?.held?.state === 'archived' && claim.claimant.kind === 'sale')
+      throw await refuseDomainOfDeletedSite(tx, domain, rival.held);
     if (rival !== undefined) throw refusal('add', domain, describeRival(actor, rival), claim.hint);
     if (!isProven) unproven[domain] = claim.claimant.kind === 'sale' ? 'order' : 'customer';
   }
@@ -112,7 +115,7 @@ function findRival(name: string, claims: readonly Claim[]): Claim | undefined {
   const rivals = related.filter(
     (claim) => !claim.isOwn && !(isGiven && claim.isOfCluster) && (nearest === undefined || claim.name === nearest),
   );
-  return rivals.find(({ isOfCluster }) => isOfCluster) ?? rivals[0];
+  return rivals.find(({ isOfCluster }) => isOfCluster) ?? rivals.find(({ isArchived }) => !isArchived) ?? rivals[0];
 }
 
 /** Reads the existing names that could conflict with these domains. */
@@ -136,8 +139,25 @@ async function readClaims(tx: EntityManager, actor: Actor, domains: readonly str
   return [...ofSites, ...ofCluster];
 }
 
-const describeRival = ({ role }: Actor, { name, isOfCluster }: Claim): string =>
-  `${isOfCluster ? 'the cluster itself' : 'another site'} uses ${role === 'customer' ? 'a related domain' : shownDomain(name)}`;
+/** A deleted site keeps its domains from others, so that it can be restored. */
+async function refuseDomainOfDeletedSite(tx: EntityManager, domain: string, held: HeldDomain): Promise<DomainError> {
+  const [account] = await readAccounts(tx, [held.accountId]);
+  const isTerminated = account?.spec.state === 'terminated';
+  const owner = account === undefined ? '' : ` of the ${isTerminated ? 'terminated ' : ''}account ${account.name}`;
+  const back = isTerminated ? `resume the account ${account.name} and restore the site` : 'restore it';
+  return refusal(
+    'add',
+    domain,
+    `a deleted site${owner} keeps ${shownDomain(held.domain)} until that site is purged`,
+    `Have an operator purge the deleted site, and order again. To get the old site back instead, ${back}.`,
+  );
+}
+
+function describeRival({ role }: Actor, { name, isOfCluster, isArchived }: Claim): string {
+  if (role === 'customer') return `${isOfCluster ? 'the cluster itself' : 'another site'} uses a related domain`;
+  if (isArchived) return `a deleted site keeps ${shownDomain(name)} until that site is purged`;
+  return `${isOfCluster ? 'the cluster itself' : 'another site'} uses ${shownDomain(name)}`;
+}
 
 const refusal = (verb: string, domain: string, reason: string, hint: string = ASK_AN_OPERATOR.hint): DomainError =>
   new DomainError('forbidden', `Only an operator can ${verb} ${shownDomain(domain)}, because ${reason}.`, { hint });
