@@ -2,7 +2,7 @@
 import type { components } from './api.generated.js';
 
 export type { paths } from './api.generated.js';
-export { escapeFileName, toPlainFileName } from './file-names.js';
+export { escapeFileName, isAccountBackup, toPlainFileName } from './file-names.js';
 export { type NamedObject, type ObjectChange, type ObjectClient, objectClient } from './object-client.js';
 export { ApiProblem, problemFrom, type ProblemFault } from './problem.js';
 

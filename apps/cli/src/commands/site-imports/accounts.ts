@@ -1,7 +1,7 @@
 import { stat } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import type { Command } from 'commander';
-import { type Schemas, unwrap, toPlainFileName } from '#libs/api-client';
+import { isAccountBackup, type Schemas, unwrap, toPlainFileName } from '#libs/api-client';
 import { DomainError } from '#libs/errors';
 import { asChange, type ChangeOptions, idempotent, secondsOf } from '../../change.js';
 import { forEachOf } from '../../each.js';
@@ -32,10 +32,6 @@ interface ImportOptions extends ChangeOptions, ChoiceOptions, ServerOptions {
   readonly again?: boolean;
   readonly yes?: boolean;
 }
-
-/** What `--all` takes for a backup. The import directory also has dumps of databases and the archive of WordPress. */
-const BACKUP_FILE = /^(?!wordpress|latest\.).*\.(tar(\.(gz|bz2|xz|zst))?|tgz)$/i;
-const BACKUP_DIRECTORY = /^(cpmove|backup)-/;
 
 const listImports =
   ({ api }: Session) =>
@@ -121,7 +117,7 @@ async function importAccounts(
   );
   const nodes = body.nodes.filter(({ node }) => node === (options.node ?? node));
   let present = nodes.flatMap(({ node, sources }) => sources.map((source): Backup => ({ ...source, node })));
-  const backups = present.filter(({ name, kind }) => (kind === 'archive' ? BACKUP_FILE : BACKUP_DIRECTORY).test(name));
+  const backups = present.filter(isAccountBackup);
   const place = `Copy backups to ${nodes[0]?.directory ?? 'the import directory'} on any one node.`;
   if (paths.length === 0 && options.all !== true) {
     session.printer.table(body, backups, [

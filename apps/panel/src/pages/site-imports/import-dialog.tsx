@@ -1,7 +1,7 @@
 import { Alert, Button, Checkbox, DescriptionList, FormSelect, FormSelectOption } from '@patternfly/react-core';
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
-import type { Schemas } from '#libs/api-client/browser';
+import { isAccountBackup, type Schemas } from '#libs/api-client/browser';
 import { kindOf } from '#libs/kinds';
 import { answerOf, api } from '../../api/client.js';
 import { kindQuery } from '../../api/kinds.js';
@@ -139,13 +139,15 @@ export function ImportDialog({ site, onClose }: { site: Schemas['SiteView']; onC
                 onChange={(_event, next) => choose(next)}
               >
                 <FormSelectOption value="" label={sources.length === 0 ? t.none : t.choose} isPlaceholder />
-                {sources.map(({ name, bytes }) => (
-                  <FormSelectOption
-                    key={name}
-                    value={name}
-                    label={t.option(name, bytes === null ? null : space(bytes))}
-                  />
-                ))}
+                {sources
+                  .filter((one) => part === 'files' || isAccountBackup(one) || one.name === source)
+                  .map(({ name, bytes }) => (
+                    <FormSelectOption
+                      key={name}
+                      value={name}
+                      label={t.option(name, bytes === null ? null : space(bytes))}
+                    />
+                  ))}
               </FormSelect>
             )}
           </Field>

@@ -70,7 +70,7 @@ export function SourceDialog({ onClose }: { onClose: () => void }): ReactElement
     gcTime: 0,
     meta: { isStill: true },
   });
-  const nodeOfBackup = locateBackups(sources.data?.nodes ?? []);
+  const nodeOfBackup = locateBackups(sources.data?.nodes ?? [], backup);
   const node = nodeOfBackup.get(backup) ?? '';
   return (
     <FormDialog
