@@ -14,6 +14,7 @@ import { Choice } from '../../ui/dialogs/choices.js';
 import type { ShownState } from '../../ui/shown-state.js';
 import { StateLabel } from '../../ui/state-label.js';
 import type { Column } from '../../ui/table/columns.js';
+import { ReplaceKeyButton } from './replace-key.js';
 
 type Authority = Schemas['CertificateAuthorityView'];
 
@@ -149,6 +150,7 @@ export function AuthorityForm({ present, onClose }: { present: Authority | null;
 
 /** The Settings → HTTPS page. */
 export function CertificateAuthoritiesPage(): ReactElement {
+  const authorities = useQuery(kindQuery<Authority>(kind));
   return (
     <KindPage<Authority>
       kind={kind}
@@ -156,6 +158,8 @@ export function CertificateAuthoritiesPage(): ReactElement {
       icon={LockIcon}
       columns={COLUMNS}
       form={(present, onClose) => <AuthorityForm present={present} onClose={onClose} />}
-    />
+    >
+      {authorities.data?.items.some(({ spec }) => spec.enabled) === true && <ReplaceKeyButton />}
+    </KindPage>
   );
 }

@@ -124,6 +124,29 @@ function FoundCard({ id, found }: { id: string; found: Found }): ReactElement {
   );
 }
 
+function RemoveButton({ id, onRemoved }: { id: string; onRemoved: () => void }): ReactElement {
+  const [isAsking, setAsking] = useState(false);
+  const params = { path: { id }, header: { 'If-Match': '*' } };
+  return (
+    <div>
+      <ActionButton scope="services:write" variant="secondary" isDanger onClick={() => setAsking(true)}>
+        {t.remove}
+      </ActionButton>
+      {isAsking && (
+        <ConfirmDialog
+          isDanger
+          title={`${t.remove}?`}
+          about={t.removeWhy}
+          submit={texts.kinds.remove}
+          send={() => answerOf(api.DELETE('/api/v1/imports/{id}', { params }))}
+          onDone={onRemoved}
+          onClose={() => setAsking(false)}
+        />
+      )}
+    </div>
+  );
+}
+
 function Report({ id }: { id: string }): ReactElement {
   const found = useQuery({
     queryKey: ['imports', id],
@@ -198,6 +221,7 @@ export function ImportsPage(): ReactElement {
                 ))}
               </FormSelect>
               <Report key={shown} id={shown} />
+              <RemoveButton id={shown} onRemoved={() => void imports.refetch().then(() => setChosen(null))} />
             </div>
           );
         }}

@@ -14,6 +14,7 @@ import { useMemo, useState, type ReactElement } from 'react';
 import { answerOf, api } from '../../api/client.js';
 import { useRight } from '../../api/rights.js';
 import { useChanges, useTrackOperation } from '../../changes/changes.js';
+import { Connections } from '../../load-balancing/connections.js';
 import { DeleteService } from '../../load-balancing/dialogs/delete-service.js';
 import { DrainDialog } from '../../load-balancing/drains/drain-dialog.js';
 import { RunningDrains } from '../../load-balancing/drains/drains.js';
@@ -35,7 +36,7 @@ import { SpareLabel, WorksLabel } from '../../ui/availability.js';
 
 const t = texts.service;
 /** The tabs that can appear in the URL. The default tab, "servers", is shown when the URL names none. */
-const TABS = ['why', 'comparison', 'traffic'] as const;
+const TABS = ['why', 'comparison', 'traffic', 'connections'] as const;
 
 type Dialog =
   | { readonly kind: 'edit-service' | 'delete-service' | 'add-server' }
@@ -158,6 +159,7 @@ function Body({ service, open }: { service: Service; open: (dialog: Dialog) => v
     why: <Why service={service} />,
     comparison: <Comparison id={id} servers={realServers.length} />,
     traffic: <Traffic service={service} />,
+    connections: <Connections serviceId={id} />,
   };
   return (
     <div className="stack">

@@ -3,6 +3,18 @@ export const backups = {
     title: 'Backups',
     about: 'Encrypted nightly backups of the manager, and of the files, mail and databases of all sites.',
     run: 'Back up now',
+    verification: {
+      open: 'Verify now…',
+      title: 'Verify the backups?',
+      about:
+        'The nodes read a part of each repository back, repair it, and restore the sites into a scratch directory. Live data is not changed.',
+      submit: 'Verify',
+      readAll: 'Read all data back',
+      readAllHelp: 'This downloads every repository completely.',
+      discard: 'Delete the backups that lack data',
+      discardHelp: 'Small sites share their snapshots, so all of them lose those backups.',
+      discardWord: 'delete',
+    },
     destination: 'Destination',
     off: 'The cluster’s backups are disabled. They can go to an SFTP host, S3-compatible storage or a directory.',
     enable: 'Enable backups',

@@ -42,6 +42,15 @@ export const https = {
     certificate: 'Certificate',
   },
   authorities: {
+    key: {
+      open: 'Replace the account key…',
+      title: 'Replace the account key?',
+      about:
+        'Do this if a backup of the manager has got into the wrong hands. The accounts and their certificates stay.',
+      submit: 'Replace the key',
+      done: 'Account key replaced',
+      doneWhy: 'Each certificate authority has the new key once it is ready again.',
+    },
     about: 'Sites get and renew their certificates from these ACME servers, as soon as their DNS records point here.',
     emptyWhy: 'Add one, and every site without an uploaded certificate gets one automatically.',
     removeWhy: 'The certificates from this CA stay in use until another CA renews them or they expire.',

@@ -34,6 +34,8 @@ export const imports = {
     adoptAbout: 'Directorate takes over the service in the kernel unchanged, with its connections and counters.',
     createAbout: 'No director has this service yet. It will be created from the imported configuration.',
     acceptRemovals: 'Adopt and remove the other servers',
+    remove: 'Delete this import',
+    removeWhy: 'Its services are no longer watched. Those that you have adopted stay.',
     skip: 'Skip',
     resume: 'Watch again',
     notTaken: 'Not imported',

@@ -18,6 +18,7 @@ import type { Column } from '../../../ui/table/columns.js';
 import { Ago } from '../../../ui/time.js';
 import { DestinationCard } from './destination-card.js';
 import { KitCard } from './kit-card.js';
+import { VerifyButton } from './verify-button.js';
 
 type Row = Schemas['BackupCoverageView'];
 
@@ -52,13 +53,16 @@ export function BackupsPage(): ReactElement {
     mutationFn: () => answerOf(api.POST('/api/v1/backup-destination/runs', { body: {} })),
     onSuccess: ({ operation }) => trackOperation(operation),
   });
-  const runButton = (
-    <ActionButton scope="storage:write" variant="secondary" isLoading={run.isPending} onClick={() => run.mutate()}>
-      {t.run}
-    </ActionButton>
+  const buttons = (
+    <>
+      <ActionButton scope="storage:write" variant="secondary" isLoading={run.isPending} onClick={() => run.mutate()}>
+        {t.run}
+      </ActionButton>
+      {query.data?.coverage.some(({ kind }) => kind !== 'manager') === true && <VerifyButton />}
+    </>
   );
   return (
-    <Page title={t.title} about={t.about} actions={query.data?.isEnabled === true ? runButton : undefined}>
+    <Page title={t.title} about={t.about} actions={query.data?.isEnabled === true ? buttons : undefined}>
       <MissingPackages />
       <Loaded query={query}>
         {(destination) => (
