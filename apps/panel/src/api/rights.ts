@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { answerOf, api } from './client.js';
 import { rightOf, type GrantedObject, type Right, type Scope } from './right.js';
-import { useMay, useSession } from './session.js';
+import { useIsCustomer, useMay, useSession } from './session.js';
 
 const useGrants = () =>
   useQuery({
@@ -13,7 +13,15 @@ const useGrants = () =>
 /** Whether the user is a viewer without any grants. */
 export function useReadOnly(): boolean {
   const may = useMay('services:write');
-  return useGrants().data?.items.length === 0 && !may;
+  const isCustomer = useIsCustomer();
+  return useGrants().data?.items.length === 0 && !may && !isCustomer;
+}
+
+/** The scopes that the user can give to a token: those of the role, and those of any grant. */
+export function useHeldScopes(): Scope[] {
+  const granted = useGrants().data?.items.flatMap(({ scopes }) => scopes) ?? [];
+  const implied: Scope[] = granted.includes('sites:write') ? ['sites:read'] : [];
+  return [...new Set([...useSession().scopes, ...implied, ...granted])];
 }
 
 /** Returns a function that checks the user's permissions, by role and by grant. The API applies the same rule. */

@@ -26,8 +26,9 @@ export const people = {
     roles: { admin: 'Admin', operator: 'Operator', viewer: 'Viewer', customer: 'Customer' },
     roleHelp: {
       admin: 'Has full access, including users and cluster settings.',
-      operator: 'Manages services, nodes, addresses and commands, but not users or cluster settings.',
-      customer: 'Sees only the sites that you grant, and nothing else of the cluster.',
+      operator:
+        'Manages sites, accounts, storage, services, addresses, nodes, SMS and alarms, but not users or cluster settings.',
+      customer: 'Sees only the sites of their account and those that you grant, and nothing else of the cluster.',
       viewer: 'Has read-only access. You can grant write access to individual services, nodes and sites.',
     },
     name: 'User name',
@@ -112,6 +113,7 @@ export const people = {
       look: 'Read only',
       drain: 'Read, and drain servers',
       metrics: 'Metrics for Prometheus',
+      billing: 'Billing system: accounts and plans',
       all: 'All my scopes',
       custom: 'Custom',
     },

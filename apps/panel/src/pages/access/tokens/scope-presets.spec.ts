@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { groupByResource, presetScopes } from './scope-presets.js';
+import { groupByResource, listPresets, presetScopes } from './scope-presets.js';
 
 const held = ['nodes:read', 'services:read', 'services:write', 'services:drain', 'metrics:read'] as const;
 
@@ -12,6 +12,17 @@ describe(presetScopes.name, () => {
     ['custom', []],
   ] as const)('%s', (preset, scopes) => {
     expect(presetScopes(preset, held)).toEqual(scopes);
+  });
+
+  it('gives a billing system the accounts and nothing else', () => {
+    expect(presetScopes('billing', [...held, 'accounts:read', 'accounts:write'])).toEqual([
+      'accounts:read',
+      'accounts:write',
+    ]);
+  });
+
+  it('lists no preset whose token could not do its job', () => {
+    expect(listPresets(['accounts:read', 'metrics:read'])).toEqual(['look', 'metrics', 'all', 'custom']);
   });
 
   it('never offers scopes that the owner lacks', () => {

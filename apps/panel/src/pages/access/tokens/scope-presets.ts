@@ -1,7 +1,17 @@
 import type { Scope } from '../../../api/right.js';
 
-export const PRESETS = ['look', 'drain', 'metrics', 'all', 'custom'] as const;
+const PRESETS = ['look', 'drain', 'metrics', 'billing', 'all', 'custom'] as const;
 export type Preset = (typeof PRESETS)[number];
+
+const KEY_SCOPES: Readonly<Partial<Record<Preset, Scope>>> = {
+  drain: 'services:drain',
+  metrics: 'metrics:read',
+  billing: 'accounts:write',
+};
+
+/** Lists the presets that would do their job with the scopes that the token's owner has. */
+export const listPresets = (held: readonly Scope[]): Preset[] =>
+  PRESETS.filter((preset) => KEY_SCOPES[preset] === undefined || held.includes(KEY_SCOPES[preset]));
 
 /** Returns the scopes of a preset, limited to those that the token's owner has. */
 export function presetScopes(preset: Preset, held: readonly Scope[]): readonly Scope[] {
@@ -13,6 +23,8 @@ export function presetScopes(preset: Preset, held: readonly Scope[]): readonly S
       return held.filter((scope) => isReadScope(scope) || scope === 'services:drain');
     case 'metrics':
       return held.filter((scope) => scope === 'metrics:read');
+    case 'billing':
+      return held.filter((scope) => scope.startsWith('accounts:'));
     case 'all':
       return held;
     case 'custom':

@@ -4,12 +4,12 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
 import type { Scope } from '../../../api/right.js';
-import { useSession } from '../../../api/session.js';
+import { useHeldScopes } from '../../../api/rights.js';
 import { texts } from '../../../texts/index.js';
 import { day } from '../../../texts/times.js';
 import { Field, TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
-import { groupByResource, PRESETS, type Preset, presetScopes } from './scope-presets.js';
+import { groupByResource, listPresets, type Preset, presetScopes } from './scope-presets.js';
 
 const t = texts.tokens;
 const DAY_MS = 86_400_000;
@@ -57,16 +57,13 @@ interface AddTokenProps {
 
 export function AddToken({ onClose, onMade }: AddTokenProps): ReactElement {
   const queries = useQueryClient();
-  const held = useSession().scopes;
+  const held = useHeldScopes();
   const [name, setName] = useState('');
   const [preset, setPreset] = useState<Preset>('look');
-  const [chosen, setChosen] = useState<readonly Scope[]>(presetScopes('look', held));
+  const [ticked, setTicked] = useState<readonly Scope[]>([]);
+  const chosen = preset === 'custom' ? ticked : presetScopes(preset, held);
   const [days, setDays] = useState<LifetimeDays>(30);
   const [networks, setNetworks] = useState('');
-  const choose = (next: Preset): void => {
-    setPreset(next);
-    if (next !== 'custom') setChosen(presetScopes(next, held));
-  };
   const ends = new Date(Date.now() + days * DAY_MS);
   const add = (dryRun: boolean): Promise<NewToken> => {
     const access = preset === 'all' ? { allScopes: true } : { scopes: [...chosen] };
@@ -104,16 +101,16 @@ export function AddToken({ onClose, onMade }: AddTokenProps): ReactElement {
             id={id}
             aria-describedby={describedBy}
             value={preset}
-            onChange={(_event, value) => choose(value as Preset)}
+            onChange={(_event, value) => setPreset(value as Preset)}
           >
-            {PRESETS.map((one) => (
+            {listPresets(held).map((one) => (
               <FormSelectOption key={one} value={one} label={t.presets[one]} />
             ))}
           </FormSelect>
         )}
       </Field>
       {preset === 'custom' ? (
-        <ScopeTicks held={held} chosen={chosen} onChange={setChosen} />
+        <ScopeTicks held={held} chosen={chosen} onChange={setTicked} />
       ) : (
         <Content component="small">{preset === 'all' ? t.allScopesHelp : chosen.join(', ')}</Content>
       )}
