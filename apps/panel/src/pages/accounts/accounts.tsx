@@ -3,10 +3,10 @@ import { Link } from '@tanstack/react-router';
 import type { ReactElement } from 'react';
 import { kindOf } from '#libs/kinds';
 import type { Account } from '../../api/accounts.js';
-import { FieldsForm } from '../../kinds/fields-form.js';
 import { KindPage } from '../../kinds/kind-page.js';
 import { texts } from '../../texts/index.js';
 import type { Column } from '../../ui/table/columns.js';
+import { AccountForm } from './account-form.js';
 import { OrderDialog } from './order-dialog.js';
 import { describeTotal } from './usage-card.js';
 
@@ -45,11 +45,7 @@ export function AccountsPage(): ReactElement {
       icon={UsersIcon}
       columns={COLUMNS}
       form={(present, onClose) =>
-        present === null ? (
-          <OrderDialog onClose={onClose} />
-        ) : (
-          <FieldsForm kind={kind} present={present} onClose={onClose} />
-        )
+        present === null ? <OrderDialog onClose={onClose} /> : <AccountForm account={present} onClose={onClose} />
       }
     />
   );

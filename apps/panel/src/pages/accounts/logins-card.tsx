@@ -111,7 +111,7 @@ export function LoginsCard({ account }: { account: Account }): ReactElement {
             keyOf={(login) => login}
             buttons={(login) => (
               <>
-                {button(login, t.createLink, () => link.mutate(login))}
+                {account.spec.state !== 'terminated' && button(login, t.createLink, () => link.mutate(login))}
                 {button(login, t.resetPassword, () => setAsked({ what: 'save', login }))}
                 {button(login, texts.kinds.remove, () => setAsked({ what: 'remove', login }), true)}
               </>

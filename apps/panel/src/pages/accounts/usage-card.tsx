@@ -15,14 +15,14 @@ export function describeTotal({ status }: Account, total: Total): string {
 }
 
 /** What an account uses of its plan, for operators and for the customer. */
-export function UsageCard({ account }: { account: Account }): ReactElement {
+export function UsageCard({ account, omitsState = false }: { account: Account; omitsState?: boolean }): ReactElement {
   const { name, spec, status } = account;
   const title = t.usageOf(name, spec.plan);
   return (
     <Card isCompact component="section" aria-label={title}>
       <CardTitle component="h2">{title}</CardTitle>
       <CardBody className="stack">
-        {spec.state !== 'active' && (
+        {spec.state !== 'active' && !omitsState && (
           <Alert isInline component="h3" variant="danger" title={t.stopped(spec.state)}>
             {spec.suspendReason}
           </Alert>

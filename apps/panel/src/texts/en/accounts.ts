@@ -1,3 +1,6 @@
+const namingSites = (titles: readonly string[]): string =>
+  titles.length === 0 ? '' : ` Affected sites: ${titles.join(', ')}.`;
+
 /** English texts for accounts and plans. */
 export const accounts = {
   accounts: {
@@ -8,6 +11,15 @@ export const accounts = {
     noPlan: 'No plan',
     states: { active: 'Active', suspended: 'Suspended', terminated: 'Terminated' },
     stopped: (state: string) => `This account is ${state}`,
+    stateButtons: { active: 'Resume', suspended: 'Suspend', terminated: 'Terminate' },
+    suspendWhy: (titles: readonly string[]) =>
+      `Visitors get a suspension notice. The customer can still log in and read the reason, but cannot change the sites.${namingSites(titles)}`,
+    terminateWhy: (titles: readonly string[]) =>
+      `The account’s sites are deleted, with their mail and DNS, and its logins stop working. All data is kept until you purge the sites.${namingSites(titles)}`,
+    resumeWhy: 'The sites that were suspended with the account go online again. Others stay suspended.',
+    reopenWhy: 'The logins work again. The sites stay deleted until you restore each of them on its page.',
+    sitesDeleted: 'All sites of this account are deleted',
+    sitesDeletedWhy: 'To bring a site back, open it below and select “Restore”.',
     overPlan: 'Over the plan',
     usageOf: (account: string, plan: string) =>
       plan === '' ? `Account ${account}` : `Account ${account}, plan ${plan}`,
