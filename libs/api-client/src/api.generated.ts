@@ -9478,6 +9478,11 @@ export interface components {
             nodes: components["schemas"]["SiteNodeView"][];
             /** @description The certificate in use, whether uploaded or automatic. */
             certificate: components["schemas"]["CertificateStatusView"] | null;
+            /**
+             * @description The state of the site's account. Null if it has none. Unless it is `active`, the site's owner can only read.
+             * @enum {string|null}
+             */
+            accountState: "active" | "suspended" | "terminated" | null;
             /** @description The move in progress. Null if there is none. */
             move: components["schemas"]["SiteMoveView"] | null;
             /** @description Copies on previous stores, which are kept so that moving back is quick. */
@@ -9497,6 +9502,8 @@ export interface components {
             backup: components["schemas"]["SiteBackupStatusView"];
             /** @description True if `spec.state` is `suspended` only because the site's account is suspended. */
             isSuspendedWithAccount: boolean;
+            /** @description True if an operator has suspended or deleted the site. Its owner then cannot change it or bring it back. */
+            isStoppedByOperator: boolean;
             /**
              * Format: date-time
              * @description When the site was deleted. Null unless it is archived.

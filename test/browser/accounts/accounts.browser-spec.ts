@@ -2,7 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type PublicDns, startPublicDns } from '../../e2e/harness/accounts.js';
 import type { TestCluster } from '../../e2e/harness/cluster.js';
-import { startProvider } from '../../e2e/harness/hosting-provider.js';
+import { requireAccepted, startProvider } from '../../e2e/harness/hosting-provider.js';
 import { openBrowser, originOf, PATIENCE_MS } from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
@@ -154,11 +154,54 @@ it('lets an operator hand a domain over to a new account, and release one', asyn
 });
 
 it('shows the customer why the account is suspended', async () => {
-  await press(admin, 'Edit');
-  await admin.getByRole('combobox', { name: 'State' }).selectOption('suspended');
+  await press(admin, 'Suspend');
   await fill(admin, { Reason: '<b>Invoice 1042</b> is overdue.' });
-  await save(admin);
+  await expectFit(admin, 'suspend-account');
+  await press(admin, 'Suspend');
   await customer.getByText('<b>Invoice 1042</b> is overdue.').waitFor();
   expect(await customer.getByRole('button', { name: 'Add site' }).count()).toBe(0);
   await expectFit(customer, 'customer-suspended');
+  await customer.getByRole('link', { name: 'acme.example' }).first().click();
+  await customer.locator('.site-content > :first-child').getByText('is overdue.').waitFor();
+  expect(await customer.getByRole('button', { name: 'Resume' }).count()).toBe(0);
+  await expectFit(customer, 'customer-suspended-site');
+});
+
+it('asks before it terminates an account, and says that resuming it leaves the sites deleted', async () => {
+  await press(admin, 'Terminate');
+  await admin.getByRole('dialog').getByText('Affected sites: acme.example').waitFor();
+  await admin.getByRole('dialog').getByRole('textbox').fill('acme');
+  await expectFit(admin, 'terminate-account');
+  await press(admin, 'Terminate');
+  await admin.getByText('This account is terminated').waitFor();
+  await admin.getByRole('dialog').waitFor({ state: 'detached' });
+  await press(admin, 'Resume');
+  await admin.getByRole('dialog').getByText('The sites stay deleted').waitFor();
+  await press(admin, 'Resume');
+  await admin.getByText('All sites of this account are deleted').waitFor();
+  await expectFit(admin, 'resumed-account');
+});
+
+it("shows a customer without sites no “Read only”, and no scopes on another customer's site", async () => {
+  const id = await requireAccepted(cluster.admin.post('/accounts', { name: 'fresh', spec: {} }));
+  await requireAccepted(cluster.admin.post(`/accounts/${id}/logins`, { name: 'fresh' }));
+  const link = (await cluster.admin.post(`/accounts/${id}/sign-in-links`, { login: 'fresh' })).body as { url: string };
+  const { items } = (await cluster.admin.get('/sites')).body as { items: [{ id: string }] };
+  const fresh = await openTab(originOf(cluster.manager.server) + link.url.slice(link.url.indexOf('/panel')));
+  await fresh.getByRole('button', { name: 'Add site' }).waitFor();
+  await open(fresh, `/sites/${items[0].id}`);
+  await fresh.getByText('You have no access to this site').waitFor();
+  await expectFit(fresh, 'foreign-site');
+  expect(await fresh.locator('body').innerText()).not.toMatch(/Read only|scope/);
+});
+
+it('starts a custom token without scopes, and has a preset for billing', async () => {
+  await open(admin, '/tokens');
+  await press(admin, 'Create a token');
+  await admin.getByRole('combobox', { name: 'Permissions' }).selectOption('custom');
+  expect(await admin.getByRole('checkbox').count()).toBeGreaterThan(30);
+  expect(await admin.getByRole('checkbox', { checked: true }).count()).toBe(0);
+  await admin.getByRole('combobox', { name: 'Permissions' }).selectOption('billing');
+  await admin.getByText('accounts:read, accounts:write', { exact: true }).waitFor();
+  await expectFit(admin, 'billing-token');
 });

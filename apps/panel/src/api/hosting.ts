@@ -5,8 +5,23 @@ import { untilGone } from './pace.js';
 import { allOf } from './pages.js';
 import type { GrantedObject } from './right.js';
 
-/** Identifies a site as the object whose grants apply to an action. */
-export const grantedSite = ({ id }: { readonly id: string }): GrantedObject => ({ resource: 'site', id });
+/** Identifies a site whose grants apply whatever its state, as they do to reading its logs and backups. */
+export const siteInAnyState = (id: string): GrantedObject => ({ resource: 'site', id });
+
+/** Identifies a site to resume, restore or erase. Its owner cannot while an operator has stopped it or its account. */
+export const siteToRevive = ({ id, status }: Site): GrantedObject => ({
+  ...siteInAnyState(id),
+  closedTo: status.isStoppedByOperator || (status.accountState ?? 'active') !== 'active' ? 'grants' : undefined,
+});
+
+/**
+ * Identifies a site for a change to it or to what it owns. Nobody can make one while the site is deleted. With only the
+ * site's id, the caller must check the state itself.
+ */
+export function grantedSite(site: Site | Pick<Site, 'id'>): GrantedObject {
+  if (!('spec' in site)) return siteInAnyState(site.id);
+  return site.spec.state === 'archived' ? { ...siteInAnyState(site.id), closedTo: 'everyone' } : siteToRevive(site);
+}
 
 const POLL_MS = 3_000;
 

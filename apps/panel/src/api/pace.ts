@@ -12,6 +12,8 @@ export const paceFor = (servers = 0): number => POLL_MS * Math.max(1, Math.ceil(
 
 export const isGone = (error: Error | null): boolean => error instanceof ApiProblem && error.status === 404;
 
-/** Returns the polling interval for one object, or false once the object has been deleted. */
+export const isForbidden = (error: Error | null): boolean => error instanceof ApiProblem && error.code === 'forbidden';
+
+/** Returns the polling interval for one object, or false once it has been deleted or closed to the user. */
 export const untilGone = ({ error }: { readonly error: Error | null }, everyMs: number): number | false =>
-  isGone(error) ? false : everyMs;
+  isGone(error) || isForbidden(error) ? false : everyMs;

@@ -20,4 +20,11 @@ describe('rightOf', () => {
     expect(rightOf([], grants, 'services:drain', { resource: 'node', id: 'S1' }).may).toBe(false);
     expect(rightOf([], grants, 'services:drain').may).toBe(false);
   });
+
+  it('follows the state of an object that is closed to grants, or to everyone', () => {
+    const locked = { ...shop, closedTo: 'grants' } as const;
+    expect(rightOf([], [{ ...grant, scopes: [...grant.scopes] }], 'services:drain', locked).may).toBe(false);
+    expect(rightOf(['services:drain'], [], 'services:drain', locked).may).toBe(true);
+    expect(rightOf(['services:drain'], [], 'services:drain', { ...shop, closedTo: 'everyone' }).may).toBe(false);
+  });
 });

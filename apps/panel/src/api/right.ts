@@ -7,6 +7,8 @@ export type Scope = Schemas['Scope'];
 export interface GrantedObject {
   readonly resource: Schemas['GrantedResource'];
   readonly id: string;
+  /** Set while the object's state refuses the action: to those who have only a grant, or to everyone. */
+  readonly closedTo?: 'grants' | 'everyone' | undefined;
 }
 
 /** Whether the user may perform an action. If not, `needs` is a sentence that names the required role. */
@@ -30,8 +32,9 @@ export function rightOf(
 ): Right {
   const scopes = typeof wanted === 'string' ? [wanted] : wanted;
   const granted = grants
-    .filter(({ resource, id }) => resource === object?.resource && id === object.id)
+    .filter(({ resource, id }) => resource === object?.resource && id === object.id && object.closedTo === undefined)
     .flatMap((grant) => grant.scopes);
-  const may = scopes.some((scope) => held.includes(scope) || granted.includes(scope));
+  const may =
+    object?.closedTo !== 'everyone' && scopes.some((scope) => held.includes(scope) || granted.includes(scope));
   return { may, needs: may ? null : whoMay(scopes) };
 }

@@ -1,7 +1,7 @@
 import type { UseQueryResult } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ReactElement, ReactNode } from 'react';
-import { isGone } from '../api/pace.js';
+import { isForbidden, isGone } from '../api/pace.js';
 import { texts } from '../texts/index.js';
 import { Breadcrumbs, type Parent } from './breadcrumbs.js';
 import { Loaded, Nothing, Page } from './page.js';
@@ -27,7 +27,13 @@ export function ObjectPage<T>(props: ObjectPageProps<T>): ReactElement {
   const { query, kind, parent, nameOf, actions, deleted, children } = props;
   const { one, all } = t.kinds[kind];
   const name = query.data === undefined ? null : nameOf(query.data);
-  const isThere = !isGone(query.error);
+  const isClosed = isForbidden(query.error);
+  const isThere = !isGone(query.error) && !isClosed;
+  const [title, why] = isClosed
+    ? [t.closed(one), t.closedWhy(one)]
+    : name === null
+      ? [t.unknown(one), t.unknownWhy(one)]
+      : [t.deleted(name), deleted?.why];
   return (
     <Page
       title={name ?? parent.text}
@@ -37,8 +43,8 @@ export function ObjectPage<T>(props: ObjectPageProps<T>): ReactElement {
       {isThere ? (
         <Loaded query={query}>{children}</Loaded>
       ) : (
-        <Nothing title={name === null ? t.unknown(one) : t.deleted(name)}>
-          <p>{name === null ? t.unknownWhy(one) : deleted?.why}</p>
+        <Nothing title={title}>
+          <p>{why}</p>
           <p className="links centred">
             <Link to={parent.to}>{all}</Link>
             {deleted?.link}

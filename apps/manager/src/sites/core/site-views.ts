@@ -1,7 +1,7 @@
 import { Injectable } from '@nestjs/common';
 import { pickSiteSettings } from '#libs/kinds';
 import { shownDomain } from '#libs/sites';
-import { readAccountNames } from '../../accounts/model/account.js';
+import { readAccounts } from '../../accounts/model/account.js';
 import { preparedRows } from '../../platform/database/prepared.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { Clock } from '../../platform/config/clock.js';
@@ -19,6 +19,7 @@ import { StoreUsage } from '../../storage/stores/store-usage.js';
 import { readBackupTimes } from '../model/backup-times.js';
 import { toBackupStatusView } from './backup-times.dto.js';
 import { statusOfCertificate } from './certificate.js';
+import { isStoppedByOperator } from './granted-change.js';
 import type { CertificateStatusView, SitesQuery, SiteView } from './site.dto.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import { ALL_DEFAULT_LIMITS } from '../model/site-totals.js';
@@ -108,7 +109,8 @@ export class SiteViews {
     const cachedIds = sites.filter(({ usesPageCache }) => usesPageCache).map(({ id }) => id);
     const cacheCounts = await readCacheCounts(this.transactor.reader, cachedIds, this.clock.now());
     const hasAuthority = (await readThumbprint(this.transactor.reader)) !== null;
-    const accountOf = await readAccountNames(this.transactor.reader, sites);
+    const accountIds = sites.map(({ accountId }) => accountId);
+    const accounts = new Map((await readAccounts(this.transactor.reader, accountIds)).map((one) => [one.id, one]));
     const storeName = (id: string): string => stores.get(id)?.name ?? '';
     return sites.map((site) => {
       const { id, name, tags, revision, createdAt, updatedAt, uid, domains, certificate } = site;
@@ -117,6 +119,7 @@ export class SiteViews {
       const { usedBytes = null, usedFiles = null } = store?.used.get(name) ?? {};
       const condition = wordSiteCondition(served.readCondition(site, pairFaults.get(virtualIp)), state);
       const move = moves.get(id);
+      const account = accounts.get(site.accountId ?? '');
       return {
         id,
         name,
@@ -129,7 +132,7 @@ export class SiteViews {
         spec: {
           ...pickSiteSettings(site),
           domains,
-          account: accountOf(site),
+          account: account?.name ?? null,
           store: store?.name ?? '',
           quotaBytes,
           virtualIp,
@@ -159,6 +162,8 @@ export class SiteViews {
           usedBytes,
           usedFiles,
           isSuspendedWithAccount: site.isSuspendedWithAccount,
+          isStoppedByOperator: isStoppedByOperator(site),
+          accountState: account?.spec.state ?? null,
           archivedAt,
           backup: toBackupStatusView(backups.get(id)),
           forecast: usedBytes === null ? null : outlook(site, usedBytes),

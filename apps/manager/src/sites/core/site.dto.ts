@@ -18,6 +18,8 @@ import {
   ValidateNested,
 } from 'class-validator';
 import { OBSERVED_STATES, type ObservedState } from '#libs/domain';
+import { kindOf } from '#libs/kinds';
+import type { AccountSpec } from '../../accounts/model/account.js';
 import { ImpactView, MachinePlanView } from '../../changes/change.dto.js';
 import { IsAddress } from '../../platform/http/bodies/is-address.js';
 import { IsTruth } from '../../platform/http/bodies/change.dto.js';
@@ -363,6 +365,13 @@ export class SiteStatusView {
 
   /** True if `spec.state` is `suspended` only because the site's account is suspended. */
   isSuspendedWithAccount!: boolean;
+
+  /** True if an operator has suspended or deleted the site. Its owner then cannot change it or bring it back. */
+  isStoppedByOperator!: boolean;
+
+  /** The state of the site's account. Null if it has none. Unless it is `active`, the site's owner can only read. */
+  @ApiProperty({ type: String, enum: kindOf('account').fields.state.choices, nullable: true })
+  accountState!: AccountSpec['state'] | null;
 
   /** When the site was deleted. Null unless it is archived. */
   archivedAt!: Date | null;

@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
-import { grantedSite } from '../../api/hosting.js';
+import { grantedSite, siteInAnyState } from '../../api/hosting.js';
 import { useRight } from '../../api/rights.js';
 import { texts } from '../../texts/index.js';
 import { Ago } from '../../ui/time.js';
@@ -14,7 +14,8 @@ const VARIANTS = { running: 'info', succeeded: 'success', failed: 'danger', canc
 
 /** The results of the latest restores and extra backups. A customer has no list of operations to find them in. */
 export function BackupRuns({ site }: { site: Schemas['SiteView'] }): ReactElement {
-  const { may } = useRight('sites:write', grantedSite(site));
+  const { may } = useRight('sites:write', siteInAnyState(site.id));
+  const mayUndo = useRight('sites:write', grantedSite(site)).may;
   const { data } = useQuery({
     queryKey: ['backup-runs', site.id],
     queryFn: () => answerOf(api.GET('/api/v1/sites/{id}/backups/runs', { params: { path: { id: site.id } } })),
@@ -35,7 +36,7 @@ export function BackupRuns({ site }: { site: Schemas['SiteView'] }): ReactElemen
           </p>
         </Alert>
       ))}
-      {data?.canUndo === true && <UndoRestore site={site} />}
+      {data?.canUndo === true && mayUndo && <UndoRestore site={site} />}
     </>
   );
 }

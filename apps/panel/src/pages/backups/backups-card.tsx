@@ -3,7 +3,7 @@ import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
-import { grantedSite } from '../../api/hosting.js';
+import { grantedSite, siteInAnyState } from '../../api/hosting.js';
 import { useRight } from '../../api/rights.js';
 import { useTrackOperation } from '../../changes/changes.js';
 import { texts } from '../../texts/index.js';
@@ -38,7 +38,7 @@ const COLUMNS: readonly Column<Backup>[] = [
 
 /** A node must read its repository for this list, so it is fetched again only after another backup has been made. */
 function useBackups(site: Site) {
-  const { may } = useRight('sites:write', grantedSite(site));
+  const { may } = useRight('sites:write', siteInAnyState(site.id));
   const activity = useRecentActivity(site.id);
   const lastRun = activity.data?.items.find(
     ({ kind, state }) => ['backup.create', 'backup.restore'].includes(kind) && state !== 'running',
@@ -66,10 +66,15 @@ export function BackupsCard({ site }: { site: Site }): ReactElement {
     onSuccess: ({ operation }) => trackOperation(operation),
   });
   const { backups, warnings = [] } = list.data ?? {};
-  const renderAction = (label: string, backup: Backup, open: (backup: Backup) => void): ReactElement => (
+  const renderAction = (
+    label: string,
+    backup: Backup,
+    open: (backup: Backup) => void,
+    object = grantedSite(site),
+  ): ReactElement => (
     <ActionButton
       scope="sites:write"
-      object={grantedSite(site)}
+      object={object}
       variant="link"
       size="sm"
       aria-label={`${label} ${backup.name}`}
@@ -118,7 +123,7 @@ export function BackupsCard({ site }: { site: Site }): ReactElement {
             keyOf={({ name }) => name}
             buttons={(backup) => (
               <>
-                {backup.hasFiles && renderAction(t.browse, backup, setBrowsed)}
+                {backup.hasFiles && renderAction(t.browse, backup, setBrowsed, siteInAnyState(site.id))}
                 {renderAction(t.restore, backup, setChosen)}
               </>
             )}

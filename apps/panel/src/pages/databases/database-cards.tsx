@@ -5,6 +5,7 @@ import type { Schemas } from '#libs/api-client/browser';
 import { kindOf } from '#libs/kinds';
 import { answerOf, api } from '../../api/client.js';
 import { grantedSite } from '../../api/hosting.js';
+import { useMay } from '../../api/session.js';
 import { useTrackOperation } from '../../changes/changes.js';
 import { SiteObjectsCard } from '../../kinds/site-objects-card.js';
 import { texts } from '../../texts/index.js';
@@ -92,6 +93,9 @@ function DataDialog({
 /** The databases, their users and the removed databases on the page of a site. */
 export function DatabaseCards({ site }: { site: Site }): ReactElement {
   const [asked, setAsked] = useState<Asked | null>(null);
+  // The database users of a stopped site are locked. An operator's dumps and imports do not need them.
+  const isActive = site.spec.state === 'active';
+  const isOperator = useMay('sites:write');
   const removed = useQuery({
     queryKey: ['database', 'removed', site.id],
     queryFn: () => answerOf(api.GET('/api/v1/removed-databases', { params: { query: { site: site.id } } })),
@@ -119,9 +123,8 @@ export function DatabaseCards({ site }: { site: Site }): ReactElement {
         about={t.about}
         moreColumns={[SIZE_COLUMN, STATE_COLUMN]}
         moreButtons={(database) => [
-          <OpenDatabaseButton key="open" siteId={site.id} database={database} />,
-          button('dump', database),
-          button('import', database),
+          isActive && <OpenDatabaseButton key="open" siteId={site.id} database={database} />,
+          (isActive || isOperator) && [button('dump', database), button('import', database)],
         ]}
       />
       <SiteObjectsCard<User>

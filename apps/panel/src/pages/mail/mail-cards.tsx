@@ -94,7 +94,7 @@ function Cards({ site, domains }: { site: Schemas['SiteView']; domains: readonly
         form={(present, onClose) => <MailDomainForm {...form} present={present} onClose={onClose} />}
       />
       {opened !== undefined && <MailSettingsCard key={opened.id} site={site} domain={opened} />}
-      {domains.length > 0 && <StoredMailCard site={site} />}
+      {domains.length > 0 && site.spec.state !== 'archived' && <StoredMailCard site={site} />}
       {connected !== null && (
         <ClientSettingsDialog address={connected} domains={domains} onClose={() => setConnected(null)} />
       )}

@@ -3,6 +3,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query';
 import type { ComponentProps, ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
+import type { GrantedObject } from '../../api/right.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { ProblemCard } from '../../ui/problem-card.js';
@@ -35,11 +36,13 @@ const FINDING_COLUMNS: readonly Column<Schemas['DeliveryFindingView']>[] = [
 interface MailDeliveryProps extends Pick<ComponentProps<typeof ActionButton>, 'object'> {
   readonly type: keyof typeof ROUTES;
   readonly id: string;
+  /** The object whose grants and state decide who may replace the key, if it is not `object`. */
+  readonly keyObject?: GrantedObject;
   readonly records: readonly Schemas['MailRecordView'][];
 }
 
 /** The DNS records of a mail domain or of the service's host name, their check, and the rollover of the DKIM key. */
-export function MailDelivery({ type, id, records, ...granted }: MailDeliveryProps): ReactElement {
+export function MailDelivery({ type, id, records, keyObject, ...granted }: MailDeliveryProps): ReactElement {
   const queries = useQueryClient();
   const params = { path: { id } };
   const isRollingOver = records.filter(({ name }) => name.includes('._domainkey.')).length > 1;
@@ -73,7 +76,7 @@ export function MailDelivery({ type, id, records, ...granted }: MailDeliveryProp
         </ActionButton>
         <ActionButton
           scope="sites:write"
-          {...granted}
+          {...(keyObject === undefined ? granted : { object: keyObject })}
           variant="secondary"
           isLoading={rollover.isPending}
           onClick={() => rollover.mutate(isRollingOver ? 'finish' : 'start')}

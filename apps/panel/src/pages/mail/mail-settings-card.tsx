@@ -2,6 +2,7 @@ import { Alert, Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { useMutation } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import { useHasAccount } from '../../api/accounts.js';
 import { answerOf, api } from '../../api/client.js';
 import { grantedSite } from '../../api/hosting.js';
 import { texts } from '../../texts/index.js';
@@ -20,6 +21,9 @@ export function MailSettingsCard({
   domain: Schemas['MailDomainView'];
 }): ReactElement {
   const { id, name, spec, status } = domain;
+  const object = grantedSite(site);
+  // Among the holders of a grant, only the logins of an account may change mail domains.
+  const keyObject = useHasAccount() ? object : { ...object, closedTo: object.closedTo ?? 'grants' };
   const test = useMutation({
     mutationFn: () => answerOf(api.POST('/api/v1/mail-domains/{id}/examine', { params: { path: { id } } })),
   });
@@ -34,12 +38,12 @@ export function MailSettingsCard({
             : spec.acceptsMail && texts.mailboxes.noClientName(`mail.${name}`, status.clientCertificate.reason)}
         </p>
         <p className="soft">{t.recordsHelp}</p>
-        <MailDelivery type="mail-domain" id={id} records={status.records} object={grantedSite(site)} />
+        <MailDelivery type="mail-domain" id={id} records={status.records} object={object} keyObject={keyObject} />
         {spec.acceptsMail && (
           <div>
             <ActionButton
               scope="sites:write"
-              object={grantedSite(site)}
+              object={object}
               variant="secondary"
               isLoading={test.isPending}
               onClick={() => test.mutate()}

@@ -37,7 +37,7 @@ export function OperatorCards({ site }: { site: Schemas['SiteView'] }): ReactEle
             <Fact term={t.store}>{spec.store}</Fact>
             {status.forecast !== null && <Fact term={texts.storage.forecast}>{status.forecast.text}</Fact>}
           </DescriptionList>
-          {spec.state === 'active' && (
+          {spec.state === 'active' && spec.php && spec.documentRoot === '' && (
             <div>
               <InstallWordpressButton site={site} />
             </div>

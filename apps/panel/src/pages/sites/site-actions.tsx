@@ -3,7 +3,7 @@ import { ExternalLinkAltIcon } from '@patternfly/react-icons';
 import type { IAction } from '@patternfly/react-table';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
-import { grantedSite } from '../../api/hosting.js';
+import { siteToRevive } from '../../api/hosting.js';
 import { useRight } from '../../api/rights.js';
 import { useIsCustomer } from '../../api/session.js';
 import { texts } from '../../texts/index.js';
@@ -36,10 +36,11 @@ function SiteLinks({ site }: { site: Site }): ReactElement {
 /** The links to a site, and the menu of the actions on the site as a whole. */
 export function SiteActions({ site }: { site: Site }): ReactElement {
   const [asked, setAsked] = useState<SiteChange | null>(null);
-  const mayChange = useRight('sites:write', grantedSite(site)).may;
+  const mayChange = useRight('sites:write', siteToRevive(site)).may;
   const isOperator = useRight('sites:write').may;
   const isCustomer = useIsCustomer();
   const { state } = site.spec;
+  const { accountState, isSuspendedWithAccount } = site.status;
   const toItem = (what: SiteChange, title: string): IAction => ({
     title,
     isDanger: what === 'remove' || what === 'purge',
@@ -48,19 +49,20 @@ export function SiteActions({ site }: { site: Site }): ReactElement {
   const moving = site.status.move === null ? {} : { isAriaDisabled: true, description: texts.moves.onItsWay };
   const items = [
     toItem('edit', t.edit),
-    ...(isOperator ? [toItem('import', texts.siteImports.open), toItem('compare', texts.siteComparison.open)] : []),
+    ...(isOperator ? [toItem('import', texts.siteImports.open)] : []),
+    ...(isOperator && state === 'active' ? [toItem('compare', texts.siteComparison.open)] : []),
     ...(isCustomer ? [] : [{ ...toItem('move', texts.moves.move), ...moving }]),
     { isSeparator: true },
-    ...(state === 'active' ? [toItem('suspend', t.suspend)] : []),
+    ...(state === 'active' || isSuspendedWithAccount ? [toItem('suspend', t.suspend)] : []),
     toItem('remove', t.remove),
   ];
   const revival = state === 'archived' ? 'restore' : 'resume';
+  const isHeldByAccount = accountState === 'terminated' || (accountState === 'suspended' && revival === 'resume');
   return (
     <>
-      {state === 'active' ? (
-        <SiteLinks site={site} />
-      ) : (
-        mayChange && <Button onClick={() => setAsked(revival)}>{t[revival]}</Button>
+      {state === 'active' && <SiteLinks site={site} />}
+      {state !== 'active' && mayChange && !isHeldByAccount && (
+        <Button onClick={() => setAsked(revival)}>{t[revival]}</Button>
       )}
       {mayChange && <MoreActions items={state === 'archived' ? [toItem('purge', t.purge)] : items} />}
       {asked !== null && <SiteChangeDialog what={asked} site={site} onClose={() => setAsked(null)} />}

@@ -112,7 +112,15 @@ export function SiteChangeDialog({ what, site, onClose }: SiteChangeProps): Reac
         />
       );
     case 'resume':
-      return <ConfirmDialog {...common} title={`${t.resume}: ${title}`} submit={t.resume} send={setState('active')} />;
+      return (
+        <ConfirmDialog
+          {...common}
+          title={`${t.resume}: ${title}`}
+          about={t.resumeWhy}
+          submit={t.resume}
+          send={setState('active')}
+        />
+      );
     case 'remove':
       return (
         <ConfirmDialog
@@ -130,6 +138,7 @@ export function SiteChangeDialog({ what, site, onClose }: SiteChangeProps): Reac
         <ConfirmDialog
           {...common}
           title={`${t.restore}: ${title}`}
+          about={t.restoreWhy}
           submit={t.restore}
           send={() => answerOf(api.POST('/api/v1/sites/{id}/restore', { params: { path: { id } } }))}
         />

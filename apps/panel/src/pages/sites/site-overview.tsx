@@ -90,7 +90,7 @@ export function SiteOverview({ site }: { site: Site }): ReactElement {
       <State site={site} />
       {!isCustomer && <MissingPackages />}
       <Tiles site={site} />
-      {account !== undefined && <UsageCard account={account} />}
+      {account !== undefined && <UsageCard account={account} omitsState />}
       {!isCustomer && <OperatorCards site={site} />}
       <TrafficCard siteId={site.id} />
       <RecentActivityCard siteId={site.id} />

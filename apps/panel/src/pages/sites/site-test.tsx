@@ -1,7 +1,7 @@
 import { useMutation } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { answerOf, api } from '../../api/client.js';
-import { grantedSite } from '../../api/hosting.js';
+import { siteInAnyState } from '../../api/hosting.js';
 import { usePolledTrial } from '../../load-balancing/wizard/use-trial.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
@@ -23,7 +23,7 @@ export function SiteTest({ siteId: id }: { siteId: string }): ReactElement {
       <div className="try-now">
         <ActionButton
           scope="sites:write"
-          object={grantedSite({ id })}
+          object={siteInAnyState(id)}
           variant="secondary"
           isLoading={isRunning}
           onClick={() => begin.mutate()}

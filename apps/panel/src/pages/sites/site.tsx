@@ -9,6 +9,7 @@ import { SiteActions } from './site-actions.js';
 import { SiteTabBar } from './site-navigation.js';
 import { SiteOverview } from './site-overview.js';
 import { SITE_TABS } from './site-tabs.js';
+import { StoppedNotice } from './stopped-notice.js';
 import { TabContent } from './tab-content.js';
 
 /** The page of one site, with the tab that the URL names. */
@@ -33,6 +34,7 @@ export function SitePage(): ReactElement {
         <>
           <SiteTabBar siteId={siteId} />
           <div className="stack site-content">
+            <StoppedNotice site={site} />
             {tab !== 'activity' && <ActivityBanner siteId={siteId} omitsBackups={tab === 'backups'} />}
             {tab === undefined ? <SiteOverview site={site} /> : <TabContent site={site} tab={tab} />}
           </div>

@@ -172,10 +172,14 @@ export const hosting = {
     suspendTitle: (name: string) => `Suspend ${name}`,
     suspendWhy: 'Visitors will see a suspension notice. Files and settings are kept.',
     resume: 'Resume',
+    resumeWhy: 'Visitors get the site again.',
     remove: 'Delete…',
     removeTitle: (name: string) => `Delete ${name}`,
-    removeWhy: 'The site goes offline. Its files are archived until you purge them.',
+    removeWhy:
+      'The site goes offline with all that it owns: its mail domains stop receiving and sending mail, its DNS zones are no longer served, and its cron jobs and uploads stop. Files, databases and stored mail are kept until you purge the site, and you can restore it until then.',
     restore: 'Restore',
+    restoreWhy:
+      'The site goes online again as it was when it was deleted, with its files, databases, mail, DNS zones and cron jobs.',
     purge: 'Purge…',
     purgeTitle: (name: string) => `Purge ${name}`,
     purgeWhy: 'The site’s files and databases are deleted permanently.',

@@ -31,6 +31,8 @@ export const shared = {
       message: { one: 'message', all: 'All messages' },
     },
     deleted: (name: string) => `${name} was deleted`,
+    closed: (kind: string) => `You have no access to this ${kind}`,
+    closedWhy: (kind: string) => `The URL is wrong, or the ${kind} belongs to somebody else.`,
     unknown: (kind: string) => `There is no such ${kind}`,
     unknownWhy: (kind: string) => `The URL is wrong, or the ${kind} was deleted.`,
   },

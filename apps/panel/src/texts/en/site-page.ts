@@ -17,6 +17,15 @@ export const sitePage = {
       activity: 'Activity',
     },
     restoreFirst: 'The site is deleted. Restore it to use this page.',
+    stopped: {
+      account: (name: string, state: string) => `The account ${name} is ${state}`,
+      byProvider: {
+        suspended: 'Your provider has suspended this site',
+        archived: 'Your provider has deleted this site',
+      },
+      askProvider: 'The site is offline and cannot be changed. Only your provider can bring it back.',
+      resumeAccount: 'The site stays offline until the account is resumed under Sites › Accounts.',
+    },
     open: 'Open site',
     wordpressAdmin: 'wp-admin',
     moreActions: 'More actions',

@@ -37,9 +37,7 @@ function PolicyCard({ policy, setAsked }: { policy: Policy; setAsked: (asked: As
   });
   const items = [
     item(t.edit, 'edit'),
-    ...(status.isDefault ? [] : [item(t.makeDefault, 'default')]),
-    { isSeparator: true },
-    item(t.remove, 'remove'),
+    ...(status.isDefault ? [] : [item(t.makeDefault, 'default'), { isSeparator: true }, item(t.remove, 'remove')]),
   ];
   const actions = <RowMenu name={name} items={items} />;
   const following = status.virtualServices.filter(({ overrides }) => overrides.length === 0);

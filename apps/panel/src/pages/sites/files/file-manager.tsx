@@ -5,7 +5,7 @@ import { useLocation, useRouter } from '@tanstack/react-router';
 import { type DragEvent, type ReactElement, type ReactNode, useCallback, useState } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { siteFileUrl, startDownload } from '../../../api/files.js';
-import { grantedSite } from '../../../api/hosting.js';
+import { siteInAnyState } from '../../../api/hosting.js';
 import { useRight } from '../../../api/rights.js';
 import { texts } from '../../../texts/index.js';
 import { useDebounced } from '../../../ui/debounced.js';
@@ -145,7 +145,7 @@ function DropZone({ siteId, path, children }: DirectoryProps & { children: React
 
 /** Browses and changes the files of a site. The directory is in the URL, so that links and the Back button work. */
 export function FileManager({ site }: { site: Schemas['SiteView'] }): ReactElement | null {
-  const { may } = useRight('sites:write', grantedSite(site));
+  const { may } = useRight('sites:write', siteInAnyState(site.id));
   const { history } = useRouter();
   const query = new URLSearchParams(useLocation().searchStr);
   const directory: DirectoryProps = {

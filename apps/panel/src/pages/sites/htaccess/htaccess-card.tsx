@@ -44,7 +44,7 @@ export function HtaccessCard({ site }: { site: Schemas['SiteView'] }): ReactElem
         <div className="try-now">
           <ActionButton
             scope="sites:write"
-            object={grantedSite({ id })}
+            object={grantedSite(site)}
             variant="secondary"
             isLoading={check.isPending}
             onClick={() => check.mutate()}

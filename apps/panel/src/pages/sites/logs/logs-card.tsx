@@ -13,7 +13,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { type ReactElement, useState } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
-import { grantedSite } from '../../../api/hosting.js';
+import { siteInAnyState } from '../../../api/hosting.js';
 import { useRight } from '../../../api/rights.js';
 import { useIsCustomer } from '../../../api/session.js';
 import { texts } from '../../../texts/index.js';
@@ -101,7 +101,7 @@ function LogViewer({ siteId: id }: { siteId: string }): ReactElement {
 }
 
 export function LogsCard({ siteId }: { siteId: string }): ReactElement {
-  const { may } = useRight('sites:write', grantedSite({ id: siteId }));
+  const { may } = useRight('sites:write', siteInAnyState(siteId));
   return (
     <Card isCompact component="section" aria-label={t.title}>
       <CardTitle component="h2">{t.title}</CardTitle>

@@ -1,7 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
-import { grantedSite } from '../../../api/hosting.js';
+import { siteInAnyState } from '../../../api/hosting.js';
 import { useRight } from '../../../api/rights.js';
 
 const LOGIN_SCRIPT = 'wp-login.php';
@@ -13,7 +13,7 @@ export function useHasWordpress({ id, spec }: Schemas['SiteView']): boolean {
     queryFn: () => answerOf(api.GET('/api/v1/cron-jobs', { params: { query: { site: id, q: 'wp-cron', limit: 1 } } })),
     enabled: spec.php,
   });
-  const { may } = useRight('sites:write', grantedSite({ id }));
+  const { may } = useRight('sites:write', siteInAnyState(id));
   const query = { path: `html/${spec.documentRoot}`.replace(/\/$/, ''), search: LOGIN_SCRIPT };
   const files = useQuery({
     queryKey: ['wordpress-files', id, query],

@@ -9,6 +9,7 @@ import { oneTimePassword } from '../../../ui/secret/one-time-password.js';
 import { SecretDialog } from '../../../ui/secret/secret-dialog.js';
 import { useToasts } from '../../../ui/toasts/toasts.js';
 import { ArchiveField } from './archive-field.js';
+import { useHasWordpress } from './use-has-wordpress.js';
 
 const t = texts.wordpress;
 
@@ -100,11 +101,14 @@ function InstallDialog({ site, onStarted, onClose }: InstallDialogProps): ReactE
 export function InstallWordpressButton({ site }: { site: Schemas['SiteView'] }): ReactElement {
   const [isOpen, setOpen] = useState(false);
   const [secrets, setSecrets] = useState<Secrets | null>(null);
+  const hasWordpress = useHasWordpress(site);
   return (
     <>
-      <ActionButton scope="sites:write" variant="secondary" onClick={() => setOpen(true)}>
-        {t.open}
-      </ActionButton>
+      {!hasWordpress && (
+        <ActionButton scope="sites:write" variant="secondary" onClick={() => setOpen(true)}>
+          {t.open}
+        </ActionButton>
+      )}
       {isOpen && <InstallDialog site={site} onStarted={setSecrets} onClose={() => setOpen(false)} />}
       {secrets !== null && (
         <SecretDialog title={t.login} why={t.why} secrets={secrets} onClose={() => setSecrets(null)} />

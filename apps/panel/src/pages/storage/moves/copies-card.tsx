@@ -3,7 +3,7 @@ import { useQueryClient } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
-import { grantedSite } from '../../../api/hosting.js';
+import { grantedSite, siteToRevive } from '../../../api/hosting.js';
 import { texts } from '../../../texts/index.js';
 import { day } from '../../../texts/times.js';
 import { ActionButton } from '../../../ui/action-button.js';
@@ -50,7 +50,7 @@ export function CopiesCard({ site }: { site: Schemas['SiteView'] }): ReactElemen
         </ul>
         <ActionButton
           scope="sites:write"
-          object={grantedSite(site)}
+          object={siteToRevive(site)}
           variant="link"
           isDanger
           isInline
