@@ -16,6 +16,7 @@ export {
   parseErrorLine,
   parsePhpLine,
 } from './log-lines.js';
+export { PLAIN_TEXT_FILE } from './media-types.js';
 export { isSameForCachedPage } from './nginx-cache.js';
 export {
   CHECK_HEADERS,
@@ -56,6 +57,7 @@ export {
 } from './site.js';
 export { listProtectedAreas, passwordsDirectoryOf } from './protected-areas.js';
 export { PRIVATE_FILE } from './private-files.js';
+export { listIndexFiles } from './request-pages.js';
 export { accountNameFor } from './service-users.js';
 export { visit, VISIT_STATES, type Visit } from './visit/visit.js';
 export { visitSftp } from './visit/visit-sftp.js';

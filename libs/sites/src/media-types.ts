@@ -39,6 +39,10 @@ export const MORE_MEDIA_TYPES = `types {\n${Object.entries(TYPES)
   .map(([type, extensions]) => `  ${type} ${extensions};\n`)
   .join('')}}`;
 
+/** Formats of text that cannot name their own encoding, as HTML, XML and CSS can. */
+export const PLAIN_TEXT_FILE = /\.(?:txt|text|srt|md|csv|ics|vcf)$/i;
+export const PLAIN_TEXT_TYPES = ['text/plain', 'text/markdown', 'text/csv', 'text/calendar', 'text/vcard'];
+
 /**
  * Extensions of files that are usually large. They are read in threads, so that a slow store does not block other
  * visitors.

@@ -1,3 +1,4 @@
+import { PLAIN_TEXT_TYPES } from './media-types.js';
 import { FORWARDED_VISITOR as visitor, storeSocketsOf } from './nginx-hop.js';
 import { renderMap } from './nginx-lookup.js';
 import { documentRootOf, keyOf } from './nginx-paths.js';
@@ -19,6 +20,8 @@ export const CHECK_HEADERS = {
   readable: 'X-Readable',
   /** Set if the checker has found no such file. */
   missing: 'X-Missing',
+  /** Set if the file is a text in UTF-8. */
+  utf8: 'X-Utf8',
 } as const;
 
 /** The lines of a question, and their nginx variables. Only the last can contain a line break. */
@@ -32,6 +35,8 @@ const QUESTION = {
   apacheFile: '$directorate_apache_file',
   /** Not empty if nginx has already asked about another path for the same request. */
   formerAnswer: '$directorate_answer',
+  /** Not empty if a script or Apache has answered, and has named this path in `X-Accel-Redirect`. */
+  scriptStatus: '$directorate_script_status',
   method: '$directorate_method',
   target: '$request_uri',
   protocol: visitor.protocol,
@@ -116,6 +121,7 @@ export function renderChecker(
     ...renderMap('$directorate_file', 'private_name', ['default ""', `"~(?s)${PRIVATE_FILE}" 1`], true),
     ...renderMap(`$request_method ${HIT_CHECK}`, 'is_hit_check', ['default ""', '"HEAD only" 1']),
     ...renderMap('$directorate_is_hit_check', 'checked_method', ['default $request_method', '1 GET'], true),
+    ...renderMap('$directorate_is_utf8', 'charset', ['default ""', '1 utf-8'], true),
     ...renderMap('$directorate_selective', 'checked_storing', ['default off', '"" $directorate_storing'], true),
     ...renderMap(
       '$directorate_is_missing',
@@ -131,8 +137,11 @@ export function renderChecker(
   auth_request_set $directorate_answer $upstream_status;
   auth_request_set $directorate_readable $upstream_http_x_readable;
   auth_request_set $directorate_is_missing $upstream_http_x_missing;
+  auth_request_set $directorate_is_utf8 $upstream_http_x_utf8;
   auth_request_set $directorate_selective $directorate_selective$upstream_http_x_personal;
   auth_request_set $directorate_storing $directorate_checked_storing;
+  charset $directorate_charset;
+  charset_types ${PLAIN_TEXT_TYPES.join(' ')};
   location = /.directorate-check {
     internal;
     proxy_pass http://directorate_checker;

@@ -155,8 +155,10 @@ map_hash_max_size ${tableSize(entryCount)};`.split('\n');
 /** Renders the part that all sites share. `$directorate_site` is "user mode ", or empty for an unknown site. */
 function server(places: WebPlaces, store: string, rules: readonly string[], neverServed: string): string[] {
   const [run, www] = [word(places.run), word(places.www)];
-  return `map $uri $directorate_expires {
+  return `# A script that has nginx send a file decides itself who may cache it.
+map "$upstream_status:$uri" $directorate_expires {
   default off;
+  "~^[^:]" off;
   "~*\\.(css|js|mjs)\\z" 1h;
   "~*\\.(avif|bmp|gif|ico|jpe?g|png|svg|webp|woff2?|ttf|otf|eot|mp3|mp4|ogg|webm)\\z" 7d;
 }

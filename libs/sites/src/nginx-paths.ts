@@ -27,6 +27,10 @@ export const PATH_LOCATIONS = `location = /.directorate-closed {
   location @directorate_missing {
     error_page 418 = @directorate_fallback;
     recursive_error_pages on;
+    # A script has named a missing file. The application would get the same request again.
+    if ($upstream_status) {
+      rewrite ^ /.directorate-none last;
+    }
     if ($directorate_fallback_page = none) {
       rewrite ^ /.directorate-none last;
     }

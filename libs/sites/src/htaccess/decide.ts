@@ -25,23 +25,31 @@ const LEVELS = ['directory', 'files', 'if'] as const;
 
 /**
  * Decides whether the `.htaccess` files along the path of a request deny it. `chain` starts with the outermost file.
- * For a site with Apache, only the lines count that Apache ignores: `php_flag engine off`, and those of Passenger.
+ * With `skipsDenials`, only the lines count that Apache ignores: `php_flag engine off`, and those of Passenger.
  */
-export function decideAccess(chain: readonly HtaccessRules[], request: CheckedRequest, usesApache: boolean): Decision {
+export function decideAccess(
+  chain: readonly HtaccessRules[],
+  request: CheckedRequest,
+  skipsDenials: boolean,
+): Decision {
   const { path, file } = request;
   const fault = chain.find((rules) => rules.fault !== null)?.fault ?? null;
-  if (fault !== null && !usesApache) return { isClosed: true, doubt: fault };
+  if (fault !== null && !skipsDenials) return { isClosed: true, doubt: fault };
   if (chain.some(({ directory, application }) => application && isApplicationFile(file, directory, application.isNode)))
     return { isClosed: true };
   const envSettings = chain.flatMap((rules) => rules.envSettings);
   const scope: Scope = { ...request, readEnv: (name) => readEnv(envSettings, name, scope) };
-  const applying = listApplying(chain, scope, ({ turnsPhpOff, publishes }) => !usesApache || turnsPhpOff || publishes);
+  const applying = listApplying(
+    chain,
+    scope,
+    ({ turnsPhpOff, publishes }) => !skipsDenials || turnsPhpOff || publishes,
+  );
   // It is not known here whether Apache answers for a directory with its index.php.
-  const mayRunPhp = /\.php(\/|$)/.test(path) || (usesApache && path.endsWith('/'));
+  const mayRunPhp = /\.php(\/|$)/.test(path) || (skipsDenials && path.endsWith('/'));
   const withoutPhp = mayRunPhp ? applying.find(({ section }) => section.turnsPhpOff) : undefined;
   if (withoutPhp !== undefined) return refuseBy(withoutPhp);
   const isPublished = applying.some(({ section, isCertain }) => section.publishes && isCertain);
-  if (usesApache) return { isClosed: false, isPublished };
+  if (skipsDenials) return { isClosed: false, isPublished };
   const handlers = applying.flatMap(({ section, isCertain }) =>
     section.handlers.filter((one) => isCertain || one.isScript),
   );

@@ -108,6 +108,15 @@ describe.skipIf(!canServe)('a denial in an .htaccess', () => {
     await expect.poll(readWarning).toBeUndefined();
   });
 
+  it('is told apart from a start page whose mode keeps visitors out, which the status names', async () => {
+    await chmod(pathOf('index.php'), 0o600);
+    expect(await statusOf('/')).toBe(403);
+    await expect.poll(readWarning).toContain('index.php or its directory has a mode that keeps the web server out');
+    await chmod(pathOf('index.php'), 0o644);
+    expect(await statusOf('/')).toBe(200);
+    await expect.poll(readWarning).toBeUndefined();
+  });
+
   it('closes its directory if it cannot be read, is a FIFO, or leads to a file of another site', async () => {
     await rig.write(shop, { 'locked/.htaccess': '', 'locked/a.txt': 'a', 'fifo/a.txt': 'a', 'linked/a.txt': 'a' });
     await rig.write(cached, { 'rules.txt': GRANT });

@@ -1,5 +1,4 @@
 import { readdir, readFile } from 'node:fs/promises';
-import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
 import { generationLinkOf } from '#libs/sites';
@@ -191,14 +190,14 @@ describe.skipIf(!canServe)('an .htaccess that tells visitors apart', () => {
       expect([status, body.toString()]).toEqual([403, 'closed']);
     });
 
-    it('does not store a file that a script has nginx send, if a rule for that file names visitors', async () => {
-      const script = '<?php header("X-Page-Cache-Seconds: 600"); header("X-Accel-Redirect: /a.css");';
-      await serveSite('Deny from 192.0.2.99\n<Files a.css>\nDeny from bad.example\n</Files>', { 'index.php': script });
-      // The front notices the first rule after a second.
-      for (let round = 0; round < 8; round += 1) {
-        expect(await readResult('/download')).toBe('MISS');
-        await setTimeout(250);
-      }
+    it('judges a file that a script has nginx send by the rules for the script, also in the cache', async () => {
+      const script = '<?php header("X-Page-Cache-Seconds: 600"); header("X-Accel-Redirect: /b.css");';
+      await serveSite('Deny from bad.example\n<Files b.css>\nDeny from all\n</Files>', {
+        'index.php': script,
+        'b.css': 'b',
+      });
+      await fillCache('/download');
+      expect((await visit(site, '/b.css', VISITORS.notBad)).status).toBe(403);
       expect((await visit(site, '/download', VISITORS.bad)).status).toBe(403);
     });
 

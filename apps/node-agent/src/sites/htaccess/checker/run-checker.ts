@@ -23,13 +23,14 @@ const LAST_ANSWERS_MS = 3000;
 const respond = (status: number, headers = '', body = ''): string =>
   `HTTP/1.1 ${status} -\r\n${headers}Content-Length: ${Buffer.byteLength(body)}\r\n\r\n${body}`;
 
-function renderVerdict({ isClosed, isPersonal, isMissing, readable }: Verdict): string {
+function renderVerdict({ isClosed, isPersonal, isMissing, isUtf8, readable }: Verdict): string {
   if (isClosed) return respond(403);
   let headers = '';
   if (readable !== undefined)
     headers += `${CHECK_HEADERS.readable}: ${Buffer.from(readable, 'latin1').toString('base64')}\r\n`;
   if (isPersonal === true) headers += `${CHECK_HEADERS.personal}: 1\r\n`;
   if (isMissing === true) headers += `${CHECK_HEADERS.missing}: 1\r\n`;
+  if (isUtf8 === true) headers += `${CHECK_HEADERS.utf8}: 1\r\n`;
   return respond(204, headers);
 }
 

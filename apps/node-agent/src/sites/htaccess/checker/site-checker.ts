@@ -4,6 +4,7 @@ import {
   decideAccess,
   type Decision,
   isApplicationFile,
+  listIndexFiles,
   PAGE_CACHE,
   parseSiteTraits,
 } from '#libs/sites';
@@ -13,6 +14,7 @@ import { type Asked, isPersonal, readAsStranger, readKind, readVariable, variesI
 import { ShortTagCheck } from './short-tags.js';
 import { signatureOf, type SiteFiles } from './site-files.js';
 import { findTarget, MAX_DEPTH, type Target } from './target.js';
+import { TextCharsets } from './text-charsets.js';
 
 export interface Verdict {
   readonly isClosed: boolean;
@@ -22,6 +24,7 @@ export interface Verdict {
   readonly needsHitChecks?: boolean;
   /** Whether there was no such file. The verdict does not hold for a file that appears afterwards. */
   readonly isMissing?: boolean;
+  readonly isUtf8?: boolean;
   /** The one static file that Apache may send, because `www-data` can read it. */
   readonly readable?: string | undefined;
 }
@@ -43,6 +46,9 @@ const MAX_FILE_CACHE_BYTES = 48 * 2 ** 20;
 
 const TOO_COSTLY = 'Matching its patterns needs too much CPU time. Simplify them, or turn Apache on.';
 
+const UNREADABLE =
+  'or its directory has a mode that keeps the web server out, so visitors get 403. Set the permissions of the pages to 644, and of their directories to 755.';
+
 const describeNote = ({ file, line, explanation = '' }: HtaccessNote): string =>
   `${file.slice(-70)}:${line} closes more than it names. ${explanation}`;
 
@@ -56,6 +62,7 @@ export class SiteChecker {
   /** When each file was last revalidated, by its signature. */
   private readonly revalidatedAtMs = new Map<string, number>();
   private readonly shortTags: ShortTagCheck;
+  private readonly charsets: TextCharsets;
   private rememberedBytes = 0;
   /** Until when the page cache may have a page that depends on each `.htaccess`. */
   private readonly watchedUntilMs = new Map<string, number>();
@@ -70,11 +77,16 @@ export class SiteChecker {
       if (this.settings.usesPageCache) purgePageCache();
     });
     this.shortTags = new ShortTagCheck(files, this.budget);
+    this.charsets = new TextCharsets(files);
   }
 
   /** An estimate of the memory in use. */
   get bytes(): number {
-    return this.htaccess.bytes + this.shortTags.bytes + this.rememberedBytes;
+    return this.htaccess.bytes + this.requestBytes;
+  }
+
+  private get requestBytes(): number {
+    return this.shortTags.bytes + this.charsets.bytes + this.rememberedBytes;
   }
 
   get warning(): { readonly text: string; readonly usesApache: boolean } | null {
@@ -99,7 +111,7 @@ export class SiteChecker {
     if (typeof target.stats === 'object' && this.files.isRemote)
       await this.revalidate(target, signatureOf(target.stats));
     while (this.budget.isSpent) await this.budget.waitForCredit();
-    if (this.rememberedBytes + this.shortTags.bytes > MAX_REMEMBERED_BYTES) this.forgetRequests();
+    if (this.requestBytes > MAX_REMEMBERED_BYTES) this.forgetRequests();
     if (this.htaccess.bytes > MAX_FILE_CACHE_BYTES) this.forget();
     return this.decide(asked, target);
   }
@@ -130,7 +142,7 @@ export class SiteChecker {
   }
 
   private forgetRequests(): void {
-    for (const memory of [this.decisions, this.revalidatedAtMs, this.shortTags]) memory.clear();
+    for (const memory of [this.decisions, this.revalidatedAtMs, this.shortTags, this.charsets]) memory.clear();
     this.rememberedBytes = 0;
   }
 
@@ -166,6 +178,7 @@ export class SiteChecker {
     if (hasPrivateName !== '' && kind === 'file' && isSentByNginx && decision.isPublished !== true)
       return { isClosed: true };
     if (shortTagsFromPhp !== undefined && this.wouldShowCode(target, shortTagsFromPhp)) return { isClosed: true };
+    if (file === '/') this.checkStartPage(root, usesApache);
     const isStatic = kind === 'file' && !file.endsWith('.php');
     if (usesPageCache && !isStatic) this.watch(chain);
     const isReadable = usesApache && isStatic && this.files.isReadableByNginx(root + file);
@@ -175,6 +188,7 @@ export class SiteChecker {
       isPersonal: decision.isPersonal,
       needsHitChecks,
       isMissing: target.stats === undefined,
+      isUtf8: this.charsets.needsUtf8(target),
       readable: isReadable ? root + file : undefined,
     };
   }
@@ -184,7 +198,7 @@ export class SiteChecker {
     target: Target,
     chain: readonly KnownFile[],
   ): Decision & Pick<Remembered, 'isPersonal' | 'needsHitChecks'> {
-    const { method, traits } = asked.question;
+    const { method, traits, scriptStatus } = asked.question;
     const { root, path, file, kind, directories } = target;
     const hasApplication = (directory: string): boolean =>
       isApplicationFile(file, directory, false) &&
@@ -193,17 +207,19 @@ export class SiteChecker {
     const rules = chain.flatMap((one, depth) => this.htaccess.rulesOf(one, directories[depth] ?? '/', method) ?? []);
     if (rules.every(({ sections, application, fault }) => sections.length === 0 && (application ?? fault) === null))
       return { isClosed: false, isPersonal: false };
-    const key = `${method} ${traits} ${kind} ${file.length} ${path}`;
+    const { usesApache, usesPageCache } = parseSiteTraits(traits);
+    // Denials are for visitors. As with Apache, they do not keep a script from having a file of its site sent.
+    const skipsDenials = usesApache || scriptStatus !== '';
+    const key = `${method} ${traits} ${skipsDenials} ${kind} ${file.length} ${path}`;
     const read = (name: string): string => readVariable(name, asked, this.files, root);
     const known = this.decisions.get(key);
     const isSameChain = known?.chain.length === chain.length && known.chain.every((one, depth) => one === chain[depth]);
     if (isSameChain && known.values.every(([name, value]) => read(name) === value)) return known;
 
-    const { usesApache, usesPageCache } = parseSiteTraits(traits);
     const values = new Map<string, string>();
     const readOnce = (name: string): string => values.get(name) ?? values.set(name, read(name)).get(name) ?? '';
     const decideFor = (reader: CheckedRequest['read']): Decision =>
-      decideAccess(rules, { path, file, kind, read: reader }, usesApache);
+      decideAccess(rules, { path, file, kind, read: reader }, skipsDenials);
     const decision = this.budget.run(DECIDE_MS, () => {
       const own = decideFor(readOnce);
       const mayDiffer = !own.isClosed && usesPageCache && [...values.keys()].some(isPersonal);
@@ -229,6 +245,15 @@ export class SiteChecker {
     const finding = this.shortTags.findShownCode(target, phpVersion);
     if (finding !== null) this.warn(finding.warning, finding.causes);
     return finding !== null;
+  }
+
+  /** Uploads by SFTP, rsync or git can bring any mode, and nginx's own 403 does not say why. */
+  private checkStartPage(root: string, usesApache: boolean): void {
+    const names = listIndexFiles(undefined, true).filter((name) => this.files.stat(`${root}/${name}`) !== undefined);
+    const isServed = (name: string): boolean =>
+      (usesApache && name.endsWith('.php')) || this.files.isReadableByNginx(`${root}/${name}`);
+    if (names[0] !== undefined && !names.some(isServed))
+      this.warn(`${names[0]} ${UNREADABLE}`, [root, ...names.map((name) => `${root}/${name}`)]);
   }
 
   private watch(chain: readonly KnownFile[]): void {
