@@ -8,7 +8,8 @@ import { zipEncoding } from './zip-encodings.js';
  *
  * 1. The manager sends a `fileRequest`, and the node answers with a `fileAnswer`. Each is one line of JSON.
  * 2. Nothing has changed so far. To go on, the manager sends a newline, followed by the contents for `write`.
- * 3. The node sends a second `fileAnswer`, followed by the contents for `read`.
+ * 3. The node sends a second `fileAnswer`, followed by the contents for `read`. The archive of a directory comes in
+ *    parts. Each follows its length as four bytes, most significant first, and an empty part is the last.
  */
 export const FILES_PATH = '/member/v1/files';
 export const FILES_PROTOCOL = 'directorate-files';
@@ -77,6 +78,8 @@ const fileListing = z.object({
   ),
 });
 
+const examplePaths = z.array(z.string().transform((path) => path.slice(0, 200))).max(KEPT_NAMES_SHOWN);
+
 export const fileAnswer = z.object({
   refusal: z
     .object({
@@ -89,10 +92,13 @@ export const fileAnswer = z.object({
     .optional(),
   listing: fileListing.optional(),
   /** Some of the unpacked paths whose names are not UTF-8. */
-  keptNames: z
-    .array(z.string().transform((path) => path.slice(0, 200)))
-    .max(KEPT_NAMES_SHOWN)
-    .optional(),
+  keptNames: examplePaths.optional(),
+  /** Some of the unpacked paths whose modes keep visitors out. */
+  closedPaths: examplePaths.optional(),
+  /** Whether the unpacked pages were made readable, because all modes in the archive were private. */
+  isOpened: z.boolean().optional(),
+  /** The format in which a directory is read. */
+  archive: z.enum(['zip', 'tar.gz']).optional(),
   /** Describes the file that was read or written. */
   file: z.object({ bytes: count, version: version.nullable() }).optional(),
 });

@@ -5,7 +5,7 @@ use Errno ();
 use IO::Handle ();
 use POSIX ();
 
-our ($root, %order, $child, $MULTIBYTE);
+our ($root, %order, @paths, $child, $MULTIBYTE, $TEMPORARY_NAME);
 our $BSDTAR = '/usr/bin/bsdtar';
 my $UNPACK_FAILED = 'Nothing was unpacked';
 
@@ -60,30 +60,39 @@ sub assert_bsdtar { -x $BSDTAR or refuse('unavailable', 'Archives need the packa
 sub is_utf8 { $_[0] =~ s/$MULTIBYTE//gr !~ /[\x80-\xff]/ }
 
 # Programs read a backslash in a ZIP archive as a slash, and "c:" as a drive.
-sub assert_zip_name {
-  my $name = name_of($_[0]);
-  refuse('conflict', 'A ZIP archive cannot hold the name ' . shown($_[0]) . '. Use .tar.gz.') if !is_utf8($name) || $name =~ /\\|\A[a-z]:/i;
+sub fits_zip { is_utf8(name_of($_[0])) && name_of($_[0]) !~ /\\|\A[a-z]:/i }
+
+sub assert_zip_name { fits_zip($_[0]) or refuse('conflict', 'A ZIP archive cannot hold the name ' . shown($_[0]) . '. Use .tar.gz.') }
+
+# Leaves out the directory of the mailboxes, which is empty or unreadable for the site.
+sub list_top_entries {
+  my $hides_mail = is_real_directory("$root/mail") && !(-r _ && read_names("$root/mail"));
+  my @names = grep { !/$TEMPORARY_NAME/ && !($hides_mail && $_ eq 'mail') } read_names($root);
+  return @names ? map { "$root/$_" } @names : refuse('conflict', 'The site has no files.');
+}
+
+sub list_pack_arguments {
+  my ($is_zip, @sources) = @_;
+  # Windows cannot open a ZIP archive whose names begin with "./".
+  my @format = $is_zip ? ('--format=zip', '-s', ',^\./,,S') : qw(--format=gnutar --gzip);
+  my $base = parent_of($sources[0]);
+  $base = parent_of($base) while grep { !is_within(parent_of($_), $base) } @sources;
+  # Without "./", bsdtar would read a name that begins with "@" as another archive.
+  return @format, '--exclude', '.directorate-unfinished-*', '-C', $base, map { '.' . substr $_, length $base } @sources;
 }
 
 sub perform_pack {
   assert_bsdtar();
-  my ($archive, @sources) = (resolve_entry($order{to}), resolve_selection());
+  my ($archive, @sources) = (resolve_entry($order{to}), (grep { !split_path($_) } @paths) ? list_top_entries() : resolve_selection());
   my $is_zip = $archive =~ /\.zip\z/i;
-  # Windows cannot open a ZIP archive whose names begin with "./".
-  my @format = $is_zip ? ('--format=zip', '-s', ',^\./,,S') : qw(--format=gnutar --gzip);
   $is_zip || $archive =~ /\.(tar\.gz|tgz)\z/i or refuse('conflict', 'The name of the archive must end in .zip or .tar.gz.');
-  my $base = parent_of($sources[0]);
-  $base = parent_of($base) while grep { !is_within(parent_of($_), $base) } @sources;
   assert_absent($archive);
   await_confirmation();
   walk(\&assert_zip_name, @sources) if $is_zip;
   make_directories(parent_of($archive));
   my $work = make_work_directory(parent_of($archive));
-  # Without "./", bsdtar would read a name that begins with "@" as another archive.
-  my @names = map { '.' . substr $_, length $base } @sources;
-  my @options = (@format, '--exclude', '.directorate-unfinished-*', '-C', $base);
-  run_writer(shown($archive), 'Nothing was packed', $BSDTAR, '-cf', "$work/archive", @options, @names);
-  # An archive of a site holds its passwords. This mode keeps nginx from serving it, but not the site's Apache.
+  run_writer(shown($archive), 'Nothing was packed', $BSDTAR, '-cf', "$work/archive", list_pack_arguments($is_zip, @sources));
+  # An archive of a site holds its passwords. This mode keeps the web servers from sending it.
   chmod 0600, "$work/archive";
   assert_written($work, shown($archive));
   place_new("$work/archive", $archive);
@@ -112,6 +121,28 @@ sub vet_entries {
     refuse('conflict', "$UNPACK_FAILED, because the link $name leads out of the site.") if leads_out("$directory/$name", readlink $path);
   }, map { "$work/$_" } read_names($work));
   return @kept_names;
+}
+
+# Some programs give every entry a private mode, and the pages of such an archive would all get 403. Other private modes
+# are kept. Returns whether the entries were opened, and some of the paths that visitors cannot read.
+sub open_pages {
+  my ($work, $directory) = @_;
+  my ($has_page, $has_public_file, @private);
+  walk(sub {
+    my ($path) = @_;
+    my ($mode, $target) = ((lstat $path)[2], $directory . substr $path, length $work);
+    return if -l _ || !is_within($target, "$root/html");
+    $has_page ||= -f _ && $path =~ /\.(?:php|html?)\z/i;
+    $has_public_file ||= -f _ && $mode & 0004;
+    push @private, [$path, $mode | (-d _ || $mode & 0100 ? 0055 : 0044), $target] if !($mode & 0005);
+  }, map { "$work/$_" } read_names($work));
+  if ($has_page && !$has_public_file) {
+    chmod $_->[1] & 0777, $_->[0] or fail('change', $_->[2]) for @private;
+    return 1;
+  }
+  # Hidden files are never sent, and a private script can still be included by another.
+  my @closed = grep { !m{/\.|(?<!/index)\.php\z} } map { shown($_->[2]) } @private;
+  return 0, splice @closed, 0, $order{keptNamesShown};
 }
 
 # Lists the renames that merge the unpacked entries into the directory.
@@ -148,9 +179,11 @@ sub perform_unpack {
   run_writer('the contents of ' . shown($archive), $UNPACK_FAILED, $BSDTAR, '-xf', $archive, @options, '-C', $work);
   chmod 0700, $work;
   my @kept_names = vet_entries($work, $directory);
+  my ($is_opened, @closed) = open_pages($work, $directory);
   assert_written($work, 'the contents of ' . shown($archive));
   make_directories($directory);
   my @renames = plan_merge($work, $directory);
   rename $_->[0], $_->[1] or fail('finish unpacking at', $_->[1]) for @renames;
-  return '"keptNames":[' . join(',', map { quote_json($_) } @kept_names) . ']';
+  my $list = sub { join ',', map { quote_json($_) } @_ };
+  return sprintf '"keptNames":[%s],"closedPaths":[%s],"isOpened":%s', $list->(@kept_names), $list->(@closed), $is_opened ? 'true' : 'false';
 }

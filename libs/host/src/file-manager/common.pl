@@ -78,7 +78,7 @@ sub resolve {
 
 # Like `resolve`, but a link at the end of the path stands for itself.
 sub resolve_entry {
-  my @names = split_path($_[0]) or refuse('conflict', 'This is not possible with the top directory itself.');
+  my @names = split_path($_[0]) or refuse('conflict', 'This is not possible with the top directory itself. Name the entries in it.');
   my $name = pop @names;
   return resolve(join '/', @names) . "/$name";
 }

@@ -26,6 +26,7 @@ sub describe_file { sprintf '"file":{"bytes":%d,"version":%s}', $_[0], quote_jso
 
 sub perform_read {
   my $path = resolve($order{path});
+  return send_directory($path) if -d $path && $order{packsDirectories} eq 'true';
   # The version comes first. If the file changes meanwhile, a later save is refused rather than accepted.
   my $version = read_version($path, -s open_regular_file($path) || 0);
   my $file = open_regular_file($path);

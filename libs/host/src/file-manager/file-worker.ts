@@ -13,6 +13,7 @@ const PARTS = [
   embedFile(import.meta.url, './contents.pl'),
   embedFile(import.meta.url, './entries.pl'),
   embedFile(import.meta.url, './archives.pl'),
+  embedFile(import.meta.url, './directory-download.pl'),
   embedFile(import.meta.url, './zip-names.pl'),
 ];
 const SCRIPT = `${PARTS.map((part) => `{\n${part}}\n`).join('')}serve();`;
@@ -24,6 +25,8 @@ export interface FileArea {
   readonly newMode: string;
   /** The share of the free space that one upload may use. */
   readonly usableShare: number;
+  /** Whether reading a directory gives an archive of it. */
+  readonly packsDirectories: boolean;
 }
 
 /** Starts the program that performs the order. Its standard streams continue the protocol of `FILES_PATH`. */

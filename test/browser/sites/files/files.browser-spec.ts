@@ -68,6 +68,9 @@ it('shows odd names as text, and opens, downloads and renames them', async () =>
   expect([download.suggestedFilename(), await readFile(await download.path(), 'utf8')]).toEqual(['a.png', 'in\n']);
   await page.goBack();
   await button('léo').waitFor();
+  const [archive] = await Promise.all([page.waitForEvent('download'), choose('2024 #%41&+', 'Download')]);
+  expect(archive.suggestedFilename()).toBe('2024 #%41&+.zip');
+  expect(await readFile(await archive.path(), 'latin1')).toContain('/a.png');
 });
 
 it('uploads a dropped directory with more than 100 files, and pages through them', async () => {

@@ -1,11 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { readFile, stat, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { type IncomingMessage, request as httpRequest } from 'node:http';
 import { request as httpsRequest } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { buffer, json } from 'node:stream/consumers';
+import { gunzipSync } from 'node:zlib';
 import * as fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { escapeFileName, type Schemas } from '#libs/api-client';
@@ -156,7 +157,7 @@ describe('uploads and downloads', () => {
         args: [`--chdir=${host.home}`, ...clock, program, ...args],
       });
       const order = { action: 'list', path: 'html', search: '', offset: 0, limit: 1 } as const;
-      const worker = startFileWorker(order, { enter, newMode: '644', usableShare: 1 });
+      const worker = startFileWorker(order, { enter, newMode: '644', usableShare: 1, packsDirectories: true });
       worker.stdout.once('data', () => worker.stdin.end('\n'));
       worker.stderr.resume();
       await worker.ended;
@@ -272,6 +273,63 @@ describe('archives', () => {
     expect(await shell('cat html/a html/d/{b,c}; stat -c %a html/a')).toBe('new\nnew\nold\n755');
   });
 
+  it.each(['a.zip', 'a.tar.gz'])('lets visitors read the pages in %s if all its modes are private', async (archive) => {
+    await shell(`umask 077; mkdir -p s/css; touch s/{index.html,css/a.css}; bsdtar -caf ${archive} -C s .`);
+    const unpack = (to: string) => directorate(host.owner, 'files', 'unpack', 'shop', archive, to);
+    expect(await unpack('html')).toContain('so its files got the permissions 644');
+    expect(await shell('stat -c %a html/{index.html,css,css/a.css}')).toBe('644\n755\n644');
+    expect(await unpack('data')).toBe(`0: Unpacked ${archive}.`);
+    expect(await shell('stat -c %a data/{index.html,css}')).toBe('600\n700');
+  });
+
+  it.each([
+    ['among public ones', 'touch index.html .env; chmod 600 .env'],
+    ['without pages', 'true'],
+  ])('keeps a private file %s closed, and says so', async (_what, script) => {
+    await shell(`mkdir s; cd s; touch dump.sql; chmod 600 dump.sql; ${script}; bsdtar -caf ../a.zip .`);
+    expect(await directorate(host.owner, 'files', 'unpack', 'shop', 'a.zip', 'html')).toMatch(
+      /Visitors get 403 for .* Examples: html\/dump.sql$/,
+    );
+    expect(await shell('stat -c %a html/dump.sql')).toBe('600');
+  });
+
+  it.each(['.', '/'])('packs the whole site as %s, without the archive itself', async (top) => {
+    await shell('mkdir data mail; chmod 0 mail; touch html/page data/doc .hidden');
+    expect(await directorate(host.owner, 'files', 'pack', 'shop', 'all.tar.gz', top)).toMatch(/^0:/);
+    expect(await shell('tar tf all.tar.gz | sort | xargs')).toBe('./.hidden ./data/ ./data/doc ./html/ ./html/page');
+  });
+
+  it('downloads a directory as a ZIP archive that needs no free space', async () => {
+    await shell('mkdir html/app; head -c 30M /dev/urandom > html/app/large; touch html/app/.grüß');
+    const before = await listAll();
+    expect(await directorate(host.owner, 'files', 'download', 'shop', 'html/app', host.rig.root)).toMatch(/app\.zip/);
+    expect(await listAll()).toBe(before);
+    const local = join(host.rig.root, 'app.zip');
+    await chmod(local, 0o644);
+    expect(await shell(`bsdtar -tf ${local} | sort | xargs`)).toBe('app/ app/.grüß app/large');
+    await shell(`bsdtar -xOf ${local} app/large | cmp - html/app/large`);
+    // Some programs refuse an archive with padding after its last record.
+    expect((await readFile(local)).subarray(-22, -18).toString('hex')).toBe('504b0506');
+  });
+
+  it('downloads a directory as .tar.gz if ZIP cannot hold its names, and refuses one with an unreadable file', async () => {
+    await shell(String.raw`touch html/$'Men\xfc'`);
+    const answer = await download('');
+    expect(answer.headers['content-disposition']).toContain('filename="shop.tar.gz"');
+    expect(gunzipSync(answer.body as Buffer).includes(Buffer.from('html/Men\xfc', 'latin1'))).toBe(true);
+    await shell('touch html/closed; chmod 0 html/closed');
+    expect(problemOf(await download('html')).detail).toContain('Cannot read html/closed');
+  });
+
+  it('fails the download of a directory that the node does not finish', async () => {
+    await shell('head -c 40M /dev/urandom > html/large');
+    const { call, answer } = startRequest('GET', 'html');
+    call.end();
+    const response = await answer;
+    host.actions.endAll();
+    await expect(buffer(response)).rejects.toThrow('aborted');
+  });
+
   it('reads the backslashes and the code page of a ZIP archive from Windows', async () => {
     const asWindows = String.raw`s/d_l_o/d\\l\x82o/g; s/(PK\x01\x02.)\x03/$1\0/gs`;
     await shell(`echo x > d_l_o; bsdtar -caf a.zip d_l_o; perl -0777 -pi -e '${asWindows}' a.zip`);
@@ -345,6 +403,8 @@ describe('the command line', () => {
     expect(await cli('list', '-o', 'name')).toBe('0: shop-1.sql.gz');
     expect(await cli('remove', 'shop-1.sql.gz')).toMatch(/^0: /);
     expect(await cli('list', '-o', 'name')).toBe('0: ');
+    await mkdir(join(host.rig.root, 'imports/home'));
+    expect(await cli('download', 'home', '-')).toContain('is not a regular file');
     expect((await host.owner.get(`/nodes/${host.node.id}/import-files`)).status).toBe(403);
   });
 });

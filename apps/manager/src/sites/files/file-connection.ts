@@ -5,6 +5,10 @@ import { DomainError, ENCODING_ADVICE, messageOf, OwnerConflict } from '#libs/er
 import { readLine, relayBytes } from '#libs/pki';
 
 const PREPARE_MS = 20_000;
+const LENGTH_BYTES = 4;
+
+const interrupted = (): DomainError =>
+  new DomainError('node-unreachable', 'The download was interrupted.', { forOwner: 'The download was interrupted.' });
 
 /** One action on files, in the steps that `FILES_PATH` describes. */
 export class FileConnection {
@@ -54,11 +58,32 @@ export class FileConnection {
         left -= chunk.length;
         if (left <= 0) return;
       }
-      throw new DomainError('node-unreachable', 'The download was interrupted.', {
-        forOwner: 'The download was interrupted.',
-      });
+      throw interrupted();
     }
     return Readable.from(readExactly(), { objectMode: false }).once('close', () => this.close());
+  }
+
+  /** Joins the parts of an archive. The stream fails unless it gets the last one. */
+  readParts(): Readable {
+    const { socket } = this;
+    async function* joinParts(): AsyncGenerator<Buffer> {
+      let rest: Buffer = Buffer.alloc(0);
+      let left = 0;
+      for await (const chunk of socket as AsyncIterable<Buffer>) {
+        rest = rest.length === 0 ? chunk : Buffer.concat([rest, chunk]);
+        while (rest.length >= (left === 0 ? LENGTH_BYTES : 1)) {
+          if (left === 0) {
+            [left, rest] = [rest.readUInt32BE(), rest.subarray(LENGTH_BYTES)];
+            if (left === 0) return;
+          }
+          const bytes = rest.subarray(0, left);
+          [left, rest] = [left - bytes.length, rest.subarray(bytes.length)];
+          if (bytes.length > 0) yield bytes;
+        }
+      }
+      throw interrupted();
+    }
+    return Readable.from(joinParts(), { objectMode: false }).once('close', () => this.close());
   }
 
   close(): void {

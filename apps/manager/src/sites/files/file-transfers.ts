@@ -45,13 +45,14 @@ export class FileTransfers {
   constructor(private readonly files: Files) {}
 
   async download(access: FileAccess, path: string, reply: FastifyReply): Promise<void> {
-    const { bytes, version, contents } = await this.files.download(access, path);
+    const { bytes, version = null, archive, contents } = await this.files.download(access, path);
+    const name = path.split('/').findLast((part) => part !== '' && part !== '.') ?? access.subject.name;
     // A customer's page or script must never run with the panel's origin, whatever its name.
     await reply
       .headers({
         'content-type': BYTES,
-        'content-length': bytes,
-        'content-disposition': describeAttachment(path),
+        ...(bytes !== undefined && { 'content-length': bytes }),
+        'content-disposition': describeAttachment(archive === undefined ? name : `${name}.${archive}`),
         'content-security-policy': "sandbox; default-src 'none'; frame-ancestors 'none'",
         ...(version !== null && { etag: `"${version}"` }),
       })
@@ -79,8 +80,8 @@ function parseReplaced(ifMatch: string | undefined): string {
 }
 
 /** See RFC 6266. */
-function describeAttachment(path: string): string {
-  const name = (path.split('/').findLast((part) => part !== '') ?? '').replaceAll(/\\x[0-9a-f]{2}/gi, '_');
+function describeAttachment(escaped: string): string {
+  const name = escaped.replaceAll(/\\x[0-9a-f]{2}/gi, '_');
   const encoded = encodeURIComponent(name).replaceAll(/['()*]/g, (mark) => `%${mark.charCodeAt(0).toString(16)}`);
   return `attachment; filename="${name.replaceAll(/[^\w. -]/g, '_')}"; filename*=UTF-8''${encoded}`;
 }

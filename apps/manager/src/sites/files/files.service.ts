@@ -38,7 +38,7 @@ export interface FileAccess {
 
 export type OrderOf<Action> = Extract<FileOrder, { action: Action }>;
 
-export interface Download extends FileFacts {
+export interface Download extends Partial<FileFacts>, Pick<FileAnswer, 'archive'> {
   readonly contents: Readable;
 }
 
@@ -82,8 +82,9 @@ export class Files {
     const order = { action: 'read', path } as const;
     const connection = await this.prepare(access, order);
     try {
-      const file = required((await this.performAudited(access, order, connection)).file);
-      return { ...file, contents: connection.readContents(file.bytes) };
+      const { file, archive } = await this.performAudited(access, order, connection);
+      if (archive !== undefined) return { archive, contents: connection.readParts() };
+      return { ...file, contents: connection.readContents(required(file).bytes) };
     } catch (error) {
       connection.close();
       throw error;
@@ -111,8 +112,8 @@ export class Files {
   async unpack(access: FileAccess, order: OrderOf<'unpack'>): Promise<string[]> {
     const machines = order.encoding === undefined ? access.machines : this.selectEncodingAware(access.machines);
     const connection = await this.prepare({ ...access, machines }, order);
-    const { keptNames = [] } = await this.performAudited(access, order, connection).finally(() => connection.close());
-    return describeKeptNames(keptNames);
+    const answer = await this.performAudited(access, order, connection).finally(() => connection.close());
+    return [...describeModes(answer), ...describeKeptNames(answer.keptNames ?? [])];
   }
 
   private selectEncodingAware(machines: readonly Machine[]): Machine[] {
@@ -167,6 +168,17 @@ export class Files {
       throw error;
     });
   }
+}
+
+function describeModes({ isOpened, closedPaths = [] }: FileAnswer): string[] {
+  if (isOpened === true)
+    return [
+      'Visitors could have read nothing of the archive, so its files got the permissions 644, and its directories 755. Set private files to 600 again.',
+    ];
+  if (closedPaths.length === 0) return [];
+  return [
+    `Visitors get 403 for the entries that have private permissions in the archive. To publish them, set files to 644 and directories to 755. Examples: ${closedPaths.join(', ')}`,
+  ];
 }
 
 function required<T>(field: T | undefined): T {

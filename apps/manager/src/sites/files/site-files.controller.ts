@@ -42,7 +42,7 @@ export class SiteFilesController {
     return this.files.list(await this.files.accessSite(actor, id), { action: 'list', path, search, offset, limit });
   }
 
-  /** Downloads a file of a site. */
+  /** Downloads a file of a site. A directory comes as a ZIP archive, or as `.tar.gz` if ZIP cannot hold its names. */
   @Get('content')
   @Downloads()
   async download(

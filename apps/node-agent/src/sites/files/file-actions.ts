@@ -115,7 +115,12 @@ export class FileActions {
   }
 
   private openSite({ user }: ServedSite): FileArea {
-    return { enter: (command) => this.options.inSandbox(user, command), newMode: '644', usableShare: 1 };
+    return {
+      enter: (command) => this.options.inSandbox(user, command),
+      newMode: '644',
+      usableShare: 1,
+      packsDirectories: true,
+    };
   }
 
   /** Root works here, so it stays out of subdirectories, whose contents come from other servers (ADR 0047). */
@@ -132,7 +137,7 @@ export class FileActions {
       args: [`--chdir=${imports.path}`, program, ...args],
     });
     // The directory is usually on the system's own disk.
-    return { enter, newMode: '600', usableShare: 0.5 };
+    return { enter, newMode: '600', usableShare: 0.5, packsDirectories: false };
   }
 
   private findActive(siteId: string): ServedSite | undefined {

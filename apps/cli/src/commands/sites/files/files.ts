@@ -69,7 +69,7 @@ function addTransfers(files: Command, sessionOf: SessionOf): void {
     });
   files
     .command('download <site> <path> [target]')
-    .description('download a file, by default into the current directory; - prints it')
+    .description('download a file, or a directory as an archive, by default into the current directory; - prints it')
     .option(...REPLACE_OPTION)
     .action(
       async (site: string, path: string, to: string | undefined, { replace }: ReplaceOption, command: Command) => {

@@ -49,10 +49,15 @@ async function chooseTarget(to: string, name: string, replaces: boolean): Promis
   return target;
 }
 
+/** The archive of a directory has no known length, and only the manager knows its format. */
+function nameDownload(path: string, headers: Headers): string {
+  const [, archive] = /filename\*=UTF-8''(.+\.(?:zip|tar\.gz))$/.exec(headers.get('content-disposition') ?? '') ?? [];
+  return basename(archive === undefined || headers.has('content-length') ? path : decodeURIComponent(archive));
+}
+
 /** `to` is a file, a directory, or `-` for standard output. A file appears only when it is complete. */
 export async function downloadFile(session: Session, remote: RemoteFile, to: string, replaces: boolean): Promise<void> {
   const { route, id, path } = remote;
-  const target = to === '-' ? to : await chooseTarget(to, basename(path), replaces);
   const request = { params: { path: { id }, query: { path } }, parseAs: 'stream' } as const;
   const answer = await session.withTimeout(FILE_LIMITS.workMs).GET(route, request);
   unwrap(answer);
@@ -64,6 +69,12 @@ export async function downloadFile(session: Session, remote: RemoteFile, to: str
     }
     return;
   }
+  const target = await chooseTarget(to, nameDownload(path, answer.response.headers), replaces).catch(
+    async (error: unknown) => {
+      await answer.response.body?.cancel();
+      throw error;
+    },
+  );
   const unfinished = `${target}.part-${process.pid}`;
   try {
     await pipeline(contents, createWriteStream(unfinished, { flags: 'wx', mode: 0o600, flush: true }));

@@ -52,7 +52,7 @@ export function FileTable({ entries, onEnter, onDownload, onAction }: FileTableP
   );
   const renderRow = (entry: FileEntry): ReactElement => {
     const { name, kind, linkTarget } = entry;
-    const download = kind === 'file' ? [{ title: t.download, onClick: () => onDownload(name) }] : [];
+    const download = kind === 'other' ? [] : [{ title: t.download, onClick: () => onDownload(name) }];
     const actions = listActions(entry).map((one) => ({ title: t.actions[one], onClick: () => onAction(one, [entry]) }));
     const icon = kind === 'directory' ? <FolderIcon /> : <OutlinedFileIcon />;
     return (
