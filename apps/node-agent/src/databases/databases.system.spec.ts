@@ -1,11 +1,12 @@
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs';
 import { chown, mkdir, readdir, rm, stat, symlink, writeFile } from 'node:fs/promises';
 import { connect } from 'node:net';
-import { basename, join } from 'node:path';
+import { tmpdir } from 'node:os';
+import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
-import { gzipSync } from 'node:zlib';
+import { gzipSync, zstdCompressSync } from 'node:zlib';
 import { createConnection } from 'mysql2/promise';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { type DatabaseServer, databaseSocketPath, observedDatabaseServer } from '#libs/contracts';
@@ -26,6 +27,17 @@ let node: DatabaseNode;
 const apply = (change: Partial<DatabaseServer> = {}) => node.apply({ ...base, ...change }, sockets);
 const sizeOf = (name: string): number | undefined => node.report().sizes.find((one) => one.name === name)?.bytes;
 const readOrders = () => node.asUser('anna', 'SELECT item FROM my_shop.orders');
+
+/** Packs texts into a ZIP archive, as phpMyAdmin does. */
+function zip(texts: Readonly<Record<string, string | Buffer>>): Buffer {
+  using directory = mkdtempDisposableSync(join(tmpdir(), 'zip-'));
+  for (const [name, text] of Object.entries(texts)) {
+    mkdirSync(dirname(join(directory.path, name)), { recursive: true });
+    writeFileSync(join(directory.path, name), text);
+  }
+  execFileSync('bsdtar', ['-caf', 'a.zip', ...Object.keys(texts)], { cwd: directory.path });
+  return readFileSync(join(directory.path, 'a.zip'));
+}
 
 async function importText(file: string, content: string | Buffer) {
   await mkdir(join(node.directory, 'imports'), { recursive: true });
@@ -316,18 +328,27 @@ DELIMITER ;
     ['unpacked-by-a-browser.sql.gz', SMALL],
     ['BACKUP.SQL', SMALL],
     ['from-powershell.sql', Buffer.from(`\uFEFF${SMALL}`, 'utf16le')],
-  ])('are read by their contents, such as %s', async (file, content) => {
+    ['shop.sql.zip', () => zip({ 'shop.sql': SMALL })],
+    ['from-a-mac.zip', () => zip({ 'a/größe.SQL': SMALL, '__MACOSX/a/._größe.SQL': 'x', README: 'x' })],
+    ['from-windows.zip', () => zip({ 'shop.sql': Buffer.from(`\uFEFF${SMALL}`, 'utf16le') })],
+    ['shop.sql.xz', () => execFileSync('xz', { input: SMALL })],
+    ['shop.sql.bz2', () => execFileSync('bzip2', { input: SMALL })],
+    ['shop.sql.zst', zstdCompressSync(SMALL)],
+  ])('are read by their contents, such as %s', async (file, given) => {
+    const content = typeof given === 'function' ? given() : given;
     await node.asUser('bert', 'DROP TABLE IF EXISTS myxshop.t');
     await importText(file, content);
     expect(await node.asUser('bert', 'SELECT name FROM myxshop.t')).toEqual([{ name: 'größer' }]);
   });
 
   it.each([
-    ['export.sql.zip', 'PK\u0003\u0004', /^export.sql.zip is a ZIP archive/],
-    ['renamed.sql', 'BZh9', /^renamed.sql is compressed with bzip2/],
-    ['nothing.sql', '', /^nothing.sql is empty/],
-  ])('are refused before anything is changed, such as %s', async (file, content, reason) => {
-    await expect(importText(file, content)).rejects.toThrow(reason);
+    ['cut.sql.zip', () => zip({ 'a.sql': SMALL }).subarray(0, 90), /cut.sql.zip cannot be unpacked/],
+    ['cut.sql.xz', () => execFileSync('xz', { input: SMALL }).subarray(0, 90), /cut.sql.xz cannot be unpacked/],
+    ['two.zip', () => zip({ 'a.sql': SMALL, 'b.sql': SMALL }), /^two.zip contains several .sql files/],
+    ['pages.zip', () => zip({ 'index.html': 'page' }), /^pages.zip contains no .sql file/],
+    ['nothing.sql', () => '', /^nothing.sql is empty/],
+  ])('are refused before anything is changed, such as %s', async (file, createContent, reason) => {
+    await expect(importText(file, createContent())).rejects.toThrow(reason);
   });
 
   it('bring a database back as it was', async () => {
@@ -387,6 +408,12 @@ describe("dumps in a site's directory", { timeout: 120_000 }, () => {
     await node.asUser('anna', 'DELETE FROM my_shop.orders');
     expect(await transfer(file)).toMatchObject({ previousDump: expect.stringContaining(inDumps()) as string });
     expect(await readOrders()).toEqual([{ item: 'tea' }]);
+  });
+
+  it('can be in a ZIP archive', async () => {
+    await writeFile(inDumps('shop.sql.zip'), zip({ 'shop.sql': 'CREATE TABLE zipped SELECT 1 AS a;' }));
+    await transfer('shop.sql.zip');
+    expect(await node.asUser('anna', 'SELECT a FROM my_shop.zipped')).toEqual([{ a: '1' }]);
   });
 
   it('are adapted, and say if the routines of another user were left out', async () => {

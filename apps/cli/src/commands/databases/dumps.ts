@@ -67,7 +67,7 @@ export function addDumps(databases: Command, sessionOf: SessionOf, prompt: Promp
     });
 
   withPlaceOptions(databases.command('import <site> <name> <file>'))
-    .description('load a .sql or .sql.gz file: a path such as ./shop.sql, or a name in the import directory')
+    .description('load a .sql, .sql.gz or .zip file: a path such as ./shop.sql, or a name in the import directory')
     .action(async (site: string, name: string, source: string, options: DumpOptions, command: Command) => {
       const session = sessionOf(command);
       const [params, login] = [await findDatabase(session, site, name), await readLogin(options)];

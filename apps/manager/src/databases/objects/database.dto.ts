@@ -33,7 +33,7 @@ export class DatabaseUserStatusView {
 }
 
 export class ImportDump {
-  /** The name of a `.sql` or `.sql.gz` file in the import directory of the node that serves the database. */
+  /** The name of a `.sql`, `.sql.gz` or `.zip` file in the import directory of the node that serves the database. */
   @IsText(dumpFileName, 'shop.sql.gz')
   file!: string;
 }

@@ -20,7 +20,7 @@ export class CreateSiteDump {
 }
 
 export class ImportSiteDump extends CreateSiteDump {
-  /** The name of a `.sql` or `.sql.gz` file in the site's directory `dumps`. */
+  /** The name of a `.sql`, `.sql.gz` or `.zip` file in the site's directory `dumps`. */
   @IsText(dumpFileName, 'shop.sql.gz')
   file!: string;
 }

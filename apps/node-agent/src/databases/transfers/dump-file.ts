@@ -5,40 +5,44 @@ import { pipeline, type Readable } from 'node:stream';
 import { createGunzip } from 'node:zlib';
 import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
 import { DomainError } from '#libs/errors';
+import { assertHasOneDump, COMPRESSED, decompress, unzipDump, ZIP } from './packed-dumps.js';
 import { BUFFER_BYTES } from './temporary-dumps.js';
 
 const GZIP = '1f8b';
-/** Formats that have to be unpacked first, by their first bytes. */
-const PACKED = [
-  { magic: '504b0304', format: 'a ZIP archive', program: 'unzip' },
-  { magic: '425a68', format: 'compressed with bzip2', program: 'bunzip2' },
-  { magic: 'fd377a585a00', format: 'compressed with xz', program: 'unxz' },
-  { magic: '28b52ffd', format: 'compressed with zstd', program: 'unzstd' },
-] as const;
+const DUMP_NAME = /\.(?:sql(?:\.(?:gz|bz2|xz|zst))?|zip)$/i;
 
 /** This many bytes at the start of a file show its format. */
 export const HEAD_BYTES = 6;
 
+export type DumpDecoder = (file: Readable) => AsyncIterable<Buffer>;
+
 /** Checks that a file can be a dump, and returns a function that reads its SQL. */
 export async function openDump(path: string): Promise<() => AsyncIterable<Buffer>> {
-  const decode = chooseDecoder(basename(path), await readHead(path));
-  return () => decode(createReadStream(path, { highWaterMark: BUFFER_BYTES }));
+  const openFile = (): Readable => createReadStream(path, { highWaterMark: BUFFER_BYTES });
+  const decode = await chooseDecoder(basename(path), await readHead(path), (read) => read(openFile()));
+  return () => decode(openFile());
 }
 
-/** The first bytes, in hexadecimal, decide how a dump is read, because browsers unpack downloads without renaming them. */
-export function chooseDecoder(name: string, head: string): (file: Readable) => AsyncIterable<Buffer> {
-  const packed = PACKED.find(({ magic }) => head.startsWith(magic));
-  if (packed !== undefined) {
-    const message = `${name} is ${packed.format}. Unpack it with ${packed.program}, and import the .sql file.`;
-    throw new DomainError('invalid-input', message);
-  }
+/**
+ * The first bytes, in hexadecimal, decide how a dump is read, because browsers unpack downloads without renaming them.
+ * `withFile` passes the whole file to its argument.
+ */
+export async function chooseDecoder(
+  name: string,
+  head: string,
+  withFile: (read: (file: Readable) => Promise<void>) => Promise<void>,
+): Promise<DumpDecoder> {
   if (head === '') throw new DomainError('invalid-input', `${name} is empty. Copy the dump again.`);
-  if (!/\.sql(\.gz)?$/i.test(name))
-    throw new DomainError('invalid-input', `${name} is not an SQL dump. Its name must end in .sql or .sql.gz.`);
+  if (!DUMP_NAME.test(name))
+    throw new DomainError('invalid-input', `${name} is not an SQL dump. Its name must end in .sql, .sql.gz or .zip.`);
+  if (ZIP.test(head)) {
+    await withFile((file) => assertHasOneDump(name, file));
+    return (file) => readAsUtf8(unzipDump(name, file));
+  }
+  if (COMPRESSED.test(head)) return (file) => readAsUtf8(decompress(name, file));
   // The pipeline passes an error of the file on to the reader of the returned stream.
-  if (head.startsWith(GZIP)) return (file) => pipeline(file, createGunzip(), () => undefined);
-  const encoding = getBOMEncoding(Buffer.from(head, 'hex')) ?? 'utf-8';
-  return encoding === 'utf-8' ? (file) => file : (file) => readAsUtf8(file, encoding);
+  if (head.startsWith(GZIP)) return (file) => readAsUtf8(pipeline(file, createGunzip(), () => undefined));
+  return readAsUtf8;
 }
 
 async function readHead(path: string): Promise<string> {
@@ -52,8 +56,14 @@ async function readHead(path: string): Promise<string> {
 }
 
 /** PowerShell writes the output of a program as UTF-16, which the server cannot read. */
-async function* readAsUtf8(file: Readable, encoding: string): AsyncGenerator<Buffer> {
-  const decoder = new TextDecoder(encoding, { fatal: true });
-  for await (const chunk of file as AsyncIterable<Buffer>) yield Buffer.from(decoder.decode(chunk, { stream: true }));
-  decoder.decode();
+async function* readAsUtf8(text: Readable): AsyncGenerator<Buffer> {
+  let decoder: InstanceType<typeof TextDecoder> | null | undefined;
+  for await (const chunk of text as AsyncIterable<Buffer>) {
+    if (decoder === undefined) {
+      const encoding = getBOMEncoding(chunk) ?? 'utf-8';
+      decoder = encoding === 'utf-8' ? null : new TextDecoder(encoding, { fatal: true });
+    }
+    yield decoder === null ? chunk : Buffer.from(decoder.decode(chunk, { stream: true }));
+  }
+  decoder?.decode();
 }

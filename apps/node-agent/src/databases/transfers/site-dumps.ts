@@ -9,7 +9,7 @@ import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
 import { withSql } from '../server/sql.js';
 import { type ImportResult, markAsPrevious } from './database-transfers.js';
 import { assertClientInstalled, dumpDatabase, isDatabaseEmpty, nameDump } from './dump-database.js';
-import { chooseDecoder, HEAD_BYTES } from './dump-file.js';
+import { chooseDecoder, type DumpDecoder, HEAD_BYTES } from './dump-file.js';
 import { summarizeNotes } from './dumping/dump-notes.js';
 import { DumpRewriter, rewriteDump } from './rewriting/dump-rewriter.js';
 import { loadGuarded } from './guarded-load.js';
@@ -42,7 +42,7 @@ interface WrittenDump {
 }
 
 interface PreparedImport {
-  readonly decode: ReturnType<typeof chooseDecoder>;
+  readonly decode: DumpDecoder;
   readonly previous: WrittenDump | null;
   readonly rewriter: DumpRewriter;
 }
@@ -115,8 +115,10 @@ export class SiteDumps {
 
   private async import(transfer: Transfer, file: string, guard: Guard | undefined): Promise<ImportResult> {
     const { access, name, uid, directory, signal } = transfer;
+    const withFile = (output: (contents: Readable) => Promise<void>): Promise<void> =>
+      asDumpReader(uid)('/usr/bin/cat', [`${directory}/${file}`], { output, signal });
     const prepare = async (): Promise<PreparedImport> => {
-      const decode = chooseDecoder(file, await readHead(transfer, file));
+      const decode = await chooseDecoder(file, await readHead(transfer, file), withFile);
       await assertMayCreate(transfer);
       const previous = (await isDatabaseEmpty(access, name)) ? null : await this.savePrevious(transfer);
       return { decode, previous, rewriter: new DumpRewriter(await readDumpTarget(access, name)) };
@@ -126,7 +128,7 @@ export class SiteDumps {
         const sql = rewriteDump(decode(contents), rewriter);
         return loadDump({ access: login, name, runsAs: { uid, gid: uid }, sql, signal });
       };
-      await asDumpReader(uid)('/usr/bin/cat', [`${directory}/${file}`], { output, signal }).catch((error: unknown) => {
+      await withFile(output).catch((error: unknown) => {
         throw guard === undefined
           ? explainStoppedImport(file, previous?.file ?? null, error, previous?.notes)
           : explainUndoneImport(file, error);
