@@ -131,6 +131,35 @@ describe('the disk space of a plan', () => {
     expect((await customer.post('/databases', body)).body).toMatchObject({ object: { spec: { quotaMegabytes: 250 } } });
   });
 
+  it('is freed when the customer purges what the refusal names', async () => {
+    const { customer, siteId, sitePath, read } = await orderAccount(cluster, 'freed', { diskMegabytes: 1000 });
+    const { customer: stranger } = await orderAccount(cluster, 'stranger');
+    const body = { site: siteId, name: 'freed_wp', spec: {} };
+    await requireAccepted(customer.delete(`/databases/${await requireAccepted(customer.post('/databases', body))}`));
+    const [own, closed] = [
+      await addSite(customer, 'own.freed.example'),
+      await addSite(customer, 'closed.freed.example'),
+    ];
+    const nameOf = (answer: Answer): string => (answer.body as { object: { name: string } }).object.name;
+    await requireAccepted(customer.delete(`/sites/${await requireAccepted(Promise.resolve(own))}`));
+    await requireAccepted(admin.delete(`/sites/${await requireAccepted(Promise.resolve(closed))}`));
+    const grow = () => customer.patch(sitePath, { spec: { quotaBytes: 750 * MIB } });
+    expect(problemOf(await grow()).hint).toBe(
+      `Remove something, lower a quota, or change to a larger plan. These count until they are purged: the deleted site ${nameOf(closed)} (only an operator can purge it), the deleted site ${nameOf(own)}, the removed database freed_wp of freed.`,
+    );
+    const { items } = (await customer.get('/removed-databases?site=freed')).body as Schemas['RemovedDatabasesView'];
+    const purge = (client: ApiClient) =>
+      client.post(`/removed-databases/${items[0]?.id}/purge`, { confirm: 'freed_wp' });
+    expect((await purge(stranger)).status).toBe(403);
+    await requireAccepted(admin.patch(sitePath, { spec: { state: 'suspended' } }));
+    expect(problemOf(await purge(customer)).detail).toContain('only an operator can purge');
+    await requireAccepted(admin.patch(sitePath, { spec: { state: 'active' } }));
+    const before = (await read()).status.usage.diskMegabytes.used;
+    expect((await purge(customer)).status).toBe(202);
+    expect((await read()).status.usage.diskMegabytes.used).toBe(before - 250);
+    await requireAccepted(grow());
+  });
+
   it('goes whole to the only site of a plan without databases', async () => {
     const { sitePath } = await orderAccount(cluster, 'single', { diskMegabytes: 300, sites: 1, databases: 0 });
     expect((await readSite(sitePath)).spec.quotaBytes).toBe(300 * MIB);

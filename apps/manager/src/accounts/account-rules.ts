@@ -78,7 +78,7 @@ export class AccountRules {
     const after = countHoldings(holdings);
     for (const account of accounts) {
       const sentences = describeGrowthBeyond(account.plan, before(account.id), after(account.id));
-      if (sentences.length > 0) throw refuseExcess(account, sentences);
+      if (sentences.length > 0) throw await refuseExcess(tx, account, sentences);
     }
     const changedIds = listIdsOf(pairs, 'account');
     const changed = accounts.filter(({ id }) => changedIds.includes(id) || listGrown(before(id), after(id)).length > 0);

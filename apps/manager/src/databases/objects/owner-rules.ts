@@ -44,7 +44,9 @@ export async function chooseOwnersQuota(
   const most = total === 0 ? DEFAULT_QUOTA : Math.min(DEFAULT_QUOTA, total - used);
   if (most <= 0) {
     const message = `Only an operator can add a database, because the quotas of the databases of ${site.name}, including removed ones, have reached the site's total of ${total} MiB.`;
-    throw new DomainError('forbidden', message, ASK_AN_OPERATOR);
+    const hasRemoved = claims.some(({ objectId }) => objectId === null);
+    const hint = 'Purge a removed database that you no longer need.';
+    throw new DomainError('forbidden', message, hasRemoved ? { hint } : ASK_AN_OPERATOR);
   }
   if (wanted === DEFAULT_QUOTA) return most;
   if (wanted > 0 && wanted <= most) return wanted;

@@ -35,6 +35,7 @@ export class RemovedDatabasesController {
 
   /** Permanently deletes the data of a removed database, and frees its name. */
   @Post(':id/purge')
+  @GrantedBy(RemovedDatabases)
   @RequireScope('sites:write')
   @HttpCode(202)
   @Creates('not-found', 'confirmation-required')

@@ -105,7 +105,7 @@ export function DatabaseCards({ site }: { site: Site }): ReactElement {
     <ActionButton
       key={what}
       scope="sites:write"
-      {...(what === 'purge' ? {} : { object: grantedSite(site) })}
+      object={grantedSite(site)}
       variant="link"
       size="sm"
       isDanger={what === 'purge'}

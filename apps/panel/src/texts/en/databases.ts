@@ -67,7 +67,7 @@ export const databases = {
     importTitle: (name: string) => `Import a dump into ${name}`,
     importWhy: 'The tables in the dump replace those of the same name. The present contents are dumped first.',
     file: 'File',
-    fileHelp: (place: string) => `Upload a .sql or .sql.gz file, or name one in ${place}.`,
+    fileHelp: (place: string) => `Upload a .sql, .sql.gz or .zip file, or name one in ${place}.`,
     importDirectory:
       'the import directory of the node that serves the database (see the tab Import directory on that node’s page)',
     siteDirectory: 'the site’s directory “dumps”, next to “html”',
@@ -77,7 +77,8 @@ export const databases = {
     password: 'Database password',
     passwordHelp: 'It is in the settings of your application, such as wp-config.php.',
     removed: 'Removed databases',
-    removedAbout: 'Their data is kept, and returns if you add a database of the same name.',
+    removedAbout:
+      'Their data is kept, and returns if you add a database of the same name. Their quotas count until you purge them.',
     purge: 'Purge',
     purgeTitle: (name: string) => `Purge the database ${name}?`,
     purgeWhy: 'Its data is deleted permanently, and its name can be used again.',
