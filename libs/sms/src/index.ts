@@ -13,7 +13,7 @@ export {
   takesMessages,
 } from './routing/router.js';
 export { standingsOf } from './routing/link-standing.js';
-export { matchKeyword } from './text/keywords.js';
+export { firstWord, matchKeyword } from './text/keywords.js';
 export { previewText, type TextPreview, type TextSettings } from './text/preview.js';
 export {
   escapeXml,

@@ -109,7 +109,11 @@ describe('SMS dispatch', () => {
     await page.getByLabel('Phone').fill('+44 7700 900123');
     await button('Find route').click();
     await page.getByText('The message would use route britain and link provider').waitFor();
+    const spec = { prefixes: ['+44 7'], links: [{ link: 'provider' }] };
+    const answer = await cluster.admin.post('/sms/routes', { name: 'mobiles', spec });
+    await page.getByRole('row', { name: /britain comes first and matches all messages of mobiles/ }).waitFor();
     await expectFit(page, 'sms-routes');
+    await cluster.admin.delete(`/sms/routes/${(answer.body as { object: { id: string } }).object.id}`);
   });
 
   it('shows who holds a link, and moves it by hand', async () => {
@@ -234,8 +238,15 @@ describe('SMS dispatch', () => {
     await expectFit(page, 'sms-block-list-dialog');
     await field('Numbers to add').fill('+44 7700 900123');
     await save();
-    await page.getByText('1', { exact: true }).last().waitFor();
+    await button('Show 1 number').waitFor();
     await expectFit(page, 'sms-block-lists');
+    await button('Show 1 number').click();
+    await field('Search numbers').fill('07700 9001');
+    await dialog().getByText('+447700900123').waitFor();
+    await expectFit(page, 'sms-blocked-numbers');
+    await field('Search numbers').fill('0555');
+    await dialog().getByText('No number on this list matches.').waitFor();
+    await dialog().getByRole('button', { name: 'Close' }).last().click();
   });
 
   it('has links with receipts by HTTP, and modems with a daily limit', async () => {

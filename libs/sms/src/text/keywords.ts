@@ -21,7 +21,7 @@ export function matchKeyword(
  * Ignores case and surrounding punctuation, because people write `Stop.`, `"STOP"` and `stop please`. The dot on an i is
  * ignored too, because Turkish pairs i with İ and ı with I.
  */
-const firstWord = (text: string): string =>
+export const firstWord = (text: string): string =>
   (text.normalize('NFC').trim().split(/\s+/u)[0] ?? '')
     .replace(/^["'(\u201c\u201e]+|["').,!?\u201d\u201c]+$/gu, '')
     .replace(/[İı]/gu, 'i')

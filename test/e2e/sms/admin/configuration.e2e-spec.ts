@@ -212,6 +212,31 @@ describe('the SMS configuration', () => {
     ]);
   });
 
+  it.each([
+    ['routes', { links: [{ link: 'trial' }] }, { prefixes: ['+3'] }, { prefixes: ['+33 6'], classes: ['bulk'] }],
+    ['keywords', { numbers: ['8000'], action: { kind: 'answer', text: 'a' } }, {}, { word: 'Info' }],
+  ])('warns of %s that a wider one hides', async (kind, common, wide, narrow) => {
+    const { admin } = cluster;
+    const add = async (name: string, spec: object) =>
+      (await admin.post(`/sms/${kind}`, { name, spec: { ...common, ...spec } })).body as {
+        object: Body;
+        hint?: string;
+      };
+    const front = await add('wide', { ...wide, order: 2 });
+    const { object, hint } = await add('narrow', narrow);
+    expect(hint).toMatch(/wide comes first and matches all messages of narrow.*which has 2\./);
+    const path = `/sms/${kind}/${object.id}`;
+    expect((await admin.get(path)).body).toMatchObject({ status: { warning: hint } });
+    const moved = (await admin.patch(path, { spec: { order: 1 } })).body as object;
+    expect(moved).toMatchObject({ object: { status: { warning: null } } });
+    expect(moved).not.toHaveProperty('hint');
+    const frontPath = `/sms/${kind}/${front.object.id}`;
+    expect((await admin.patch(frontPath, { spec: { order: 0 } })).body).toMatchObject({
+      hint: expect.stringContaining('matches all messages of narrow') as string,
+    });
+    for (const one of [path, frontPath]) await admin.delete(one);
+  });
+
   it('is restored by an undo, and a dry run shows what the gateways would do', async () => {
     const { id } = await create('keywords', 'help', { word: 'help', action: { kind: 'answer', text: 'Call us.' } });
     const dry = await cluster.admin.delete(`/sms/keywords/${id}?dryRun=true`);

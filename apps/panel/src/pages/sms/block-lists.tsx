@@ -1,4 +1,4 @@
-import { TextArea } from '@patternfly/react-core';
+import { Button, TextArea } from '@patternfly/react-core';
 import { BanIcon } from '@patternfly/react-icons';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
@@ -10,14 +10,27 @@ import { Field, TextField } from '../../ui/dialogs/field.js';
 import { decodeFile, type PickedFile } from '../../ui/files/decode-file.js';
 import type { Column } from '../../ui/table/columns.js';
 import { wordsIn } from '../../ui/typed.js';
+import { BlockedNumbersDialog } from './blocked-numbers.js';
 import { SpreadsheetPicker } from './spreadsheet-picker.js';
 
 type List = Schemas['SmsBlockListItemView'];
 const t = texts.smsBlocked;
 
+function NumbersButton({ list }: { list: List }): ReactElement {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <Button variant="link" isInline onClick={() => setOpen(true)}>
+        {t.show(list.status.count)}
+      </Button>
+      {isOpen && <BlockedNumbersDialog list={list} onClose={() => setOpen(false)} />}
+    </>
+  );
+}
+
 const COLUMNS: readonly Column<List>[] = [
   { heading: t.name, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
-  { heading: t.count, value: ({ status }) => status.count, cell: ({ status }) => status.count.toLocaleString() },
+  { heading: t.count, value: ({ status }) => status.count, cell: (list) => <NumbersButton list={list} /> },
 ];
 
 function BlockListForm({ present, onClose }: { present: List | null; onClose: () => void }): ReactElement {

@@ -9,6 +9,7 @@ import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import type { Column } from '../../ui/table/columns.js';
 import { wordsIn } from '../../ui/typed.js';
+import { RuleName } from './rule-name.js';
 
 type Keyword = Schemas['SmsKeywordView'];
 type Kind = Keyword['spec']['action']['kind'];
@@ -25,7 +26,12 @@ function detailOf(action: Keyword['spec']['action'] | undefined): string {
 }
 
 const COLUMNS: readonly Column<Keyword>[] = [
-  { heading: t.name, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
+  {
+    heading: t.name,
+    value: ({ name }) => name,
+    isProse: true,
+    cell: ({ name, status }) => <RuleName name={name} status={status} />,
+  },
   { heading: t.word, value: ({ spec }) => spec.word || t.wordAny },
   { heading: t.numbers, value: ({ spec }) => spec.numbers.join(', ') || texts.sms.any },
   {

@@ -13,6 +13,7 @@ import { TextField } from '../../ui/dialogs/field.js';
 import type { Column } from '../../ui/table/columns.js';
 import { wordsIn } from '../../ui/typed.js';
 import { RouteTest } from './route-test.js';
+import { RuleName } from './rule-name.js';
 
 type Route = Schemas['SmsRouteView'];
 const t = texts.smsRoutes;
@@ -24,7 +25,12 @@ const CLASSES = (['urgent', 'normal', 'bulk'] as const).map((urgency) => [urgenc
 
 const COLUMNS: readonly Column<Route>[] = [
   { heading: t.order, value: ({ spec }) => spec.order },
-  { heading: t.name, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
+  {
+    heading: t.name,
+    value: ({ name }) => name,
+    isProse: true,
+    cell: ({ name, status }) => <RuleName name={name} status={status} />,
+  },
   {
     heading: t.to,
     isProse: true,

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { kindOf } from '#libs/kinds';
 import type { KindApi } from '../../../changes/kinds/kind-api.js';
 import { kindBodies } from '../../../changes/kinds/kind-bodies.js';
+import { SmsRuleStatusView } from '../objects/hidden-rules.js';
 import { hiddenSecret, webUrl, writtenSecret } from '../../../platform/schemas/written.js';
 
 export type SmsKeywordSpec = Omit<SmsKeyword, 'id' | 'name'>;
@@ -50,7 +51,7 @@ const kind = kindOf('sms-keyword');
 
 export const keywordApi: KindApi = {
   kind,
-  bodies: kindBodies(kind, { written: writtenKeyword, shown: shownKeyword }),
+  bodies: kindBodies(kind, { written: writtenKeyword, shown: shownKeyword, status: SmsRuleStatusView }),
   summaries: {
     list: 'Lists the keywords in the order in which they are matched.',
     get: 'Shows a keyword.',

@@ -1,16 +1,25 @@
 import { Injectable } from '@nestjs/common';
-import { readSender } from '#libs/sms';
+import { firstWord, readSender } from '#libs/sms';
 import type { EntityManager } from 'typeorm';
 import { KindObjects, toObjectView } from '../../../changes/kinds/kind-objects.js';
 import { KindServices } from '../../../changes/kinds/kind-services.js';
 import { invalidInput } from '../../../platform/http/problems/validation.pipe.js';
 import { given } from '../../../platform/schemas/written.js';
+import { HiddenRules, includesAll } from '../objects/hidden-rules.js';
 import { nextOrder } from '../objects/next-order.js';
 import { readSmsSettings } from '../settings/read-settings.js';
 import { SmsKeywordEntity } from './keyword.entity.js';
 import { keywordApi, type ShownKeyword, type SmsKeywordSpec, type WrittenKeyword } from './keyword.schemas.js';
 
 type Action = SmsKeywordSpec['action'];
+
+const HIDDEN = new HiddenRules<SmsKeywordSpec>({
+  hides: (front, behind) =>
+    (front.word === '' || firstWord(front.word) === firstWord(behind.word)) &&
+    includesAll(front.numbers, behind.numbers),
+  describe: (front, { name }) =>
+    `The keyword ${front.name} comes first and matches all messages of ${name}, so ${name} has no effect. Give ${name} a lower order than ${front.name}, which has ${front.spec.order}.`,
+});
 
 /** Manages the keywords, which set the actions for incoming messages. */
 @Injectable()
@@ -19,8 +28,17 @@ export class SmsKeywords extends KindObjects<SmsKeywordEntity, WrittenKeyword> {
     super(services, keywordApi, { entity: SmsKeywordEntity, lock: 'sms' });
   }
 
-  override views(rows: readonly SmsKeywordEntity[]): Promise<object[]> {
-    return Promise.resolve(rows.map((row) => ({ ...toObjectView(row), spec: showKeyword(row.spec) })));
+  override async views(rows: readonly SmsKeywordEntity[]): Promise<object[]> {
+    const all = await this.readWhere(this.services.transactor.reader, 'true');
+    return rows.map((row) => ({
+      ...toObjectView(row),
+      spec: showKeyword(row.spec),
+      status: HIDDEN.describeStatus(row, all),
+    }));
+  }
+
+  override async hint(row: SmsKeywordEntity): Promise<string | null> {
+    return HIDDEN.describeChange(row, await this.readWhere(this.services.transactor.reader, 'true'));
   }
 
   protected override async completeSpec(

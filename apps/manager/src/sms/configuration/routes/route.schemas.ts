@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { kindOf } from '#libs/kinds';
 import type { KindApi } from '../../../changes/kinds/kind-api.js';
 import { kindBodies } from '../../../changes/kinds/kind-bodies.js';
+import { SmsRuleStatusView } from '../objects/hidden-rules.js';
 
 export type SmsRouteSpec = Omit<SmsRoute, 'id' | 'name'>;
 
@@ -50,7 +51,7 @@ const kind = kindOf('sms-route');
 
 export const routeApi: KindApi = {
   kind,
-  bodies: kindBodies(kind, { written: writtenRoute, shown: shownRoute }),
+  bodies: kindBodies(kind, { written: writtenRoute, shown: shownRoute, status: SmsRuleStatusView }),
   summaries: {
     list: 'Lists the routes in the order in which they are matched.',
     get: 'Shows a route.',

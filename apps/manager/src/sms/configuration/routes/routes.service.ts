@@ -5,6 +5,7 @@ import { KindObjects, toObjectView } from '../../../changes/kinds/kind-objects.j
 import { KindServices } from '../../../changes/kinds/kind-services.js';
 import { invalidInput } from '../../../platform/http/problems/validation.pipe.js';
 import { given } from '../../../platform/schemas/written.js';
+import { HiddenRules, includesAll } from '../objects/hidden-rules.js';
 import { readPrefix } from '../objects/read-numbers.js';
 import { nextOrder } from '../objects/next-order.js';
 import { readSmsSettings } from '../settings/read-settings.js';
@@ -22,6 +23,19 @@ const DEFAULTS: Omit<SmsRouteSpec, 'order' | 'links'> = {
 
 const NO_LINK = { pointer: '/spec/links', message: 'is missing: a route needs at least one link' };
 
+const covers = (wide: SmsRouteSpec, narrow: SmsRouteSpec): boolean =>
+  includesAll(wide.senders, narrow.senders) &&
+  includesAll(wide.accountIds, narrow.accountIds) &&
+  includesAll(wide.classes, narrow.classes) &&
+  includesAll(wide.prefixes, narrow.prefixes, (prefix, longer) => longer.startsWith(prefix));
+
+const HIDDEN = new HiddenRules<SmsRouteSpec>({
+  // A second route for exactly the same messages is meant as a fallback.
+  hides: (front, behind) => covers(front, behind) && !covers(behind, front),
+  describe: (front, { name }) =>
+    `The route ${front.name} comes first and matches all messages of ${name}, so ${name} is only its fallback. Give ${name} a lower order than ${front.name}, which has ${front.spec.order}.`,
+});
+
 /** Manages the routes, which decide the link that a message uses. */
 @Injectable()
 export class SmsRoutes extends KindObjects<SmsRouteEntity, WrittenRoute> {
@@ -30,8 +44,17 @@ export class SmsRoutes extends KindObjects<SmsRouteEntity, WrittenRoute> {
   }
 
   override async views(rows: readonly SmsRouteEntity[]): Promise<object[]> {
-    const nameOf = await namesOfParts(this.services.transactor.reader);
-    return rows.map((row) => ({ ...toObjectView(row), spec: showRoute(row.spec, nameOf) }));
+    const { reader } = this.services.transactor;
+    const [nameOf, all] = [await namesOfParts(reader), await this.readWhere(reader, 'true')];
+    return rows.map((row) => ({
+      ...toObjectView(row),
+      spec: showRoute(row.spec, nameOf),
+      status: HIDDEN.describeStatus(row, all),
+    }));
+  }
+
+  override async hint(row: SmsRouteEntity): Promise<string | null> {
+    return HIDDEN.describeChange(row, await this.readWhere(this.services.transactor.reader, 'true'));
   }
 
   protected override async completeSpec(
