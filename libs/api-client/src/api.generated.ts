@@ -1613,7 +1613,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Downloads a file of a site. */
+        /** Downloads a file of a site. A directory comes as a ZIP archive, or as `.tar.gz` if ZIP cannot hold its names. */
         get: operations["siteFiles.download"];
         /** Uploads a file, and creates its directory. An existing file is replaced in one step, and keeps its mode. */
         put: operations["siteFiles.upload"];
@@ -7746,6 +7746,8 @@ export interface components {
              *     ]
              */
             tags?: string[];
+            /** @description If true, each address is added as a virtual IP if it is not one yet. */
+            createAddress?: boolean;
             spec?: components["schemas"]["VirtualServiceSpecPatch"];
         };
         BulkPatch: {
@@ -11856,7 +11858,7 @@ export interface components {
         };
         ImportDump: {
             /**
-             * @description The name of a `.sql` or `.sql.gz` file in the import directory of the node that serves the database.
+             * @description The name of a `.sql`, `.sql.gz` or `.zip` file in the import directory of the node that serves the database.
              * @example shop.sql.gz
              */
             file: string;
@@ -11879,7 +11881,7 @@ export interface components {
             /** @description The password of `user`. */
             password?: string;
             /**
-             * @description The name of a `.sql` or `.sql.gz` file in the site's directory `dumps`.
+             * @description The name of a `.sql`, `.sql.gz` or `.zip` file in the site's directory `dumps`.
              * @example shop.sql.gz
              */
             file: string;
@@ -15093,6 +15095,9 @@ export interface components {
             tags?: string[];
             spec?: components["schemas"]["SmsLinkSpec"];
         };
+        SmsRuleStatusView: {
+            warning: string | null;
+        };
         SmsRouteView: {
             /**
              * @description ULID
@@ -15113,6 +15118,7 @@ export interface components {
              */
             tags: string[];
             spec: components["schemas"]["SmsRoute"];
+            status: components["schemas"]["SmsRuleStatusView"];
             /** Format: date-time */
             createdAt: string;
             /** Format: date-time */
@@ -15160,6 +15166,7 @@ export interface components {
              */
             tags: string[];
             spec: components["schemas"]["SmsKeyword"];
+            status: components["schemas"]["SmsRuleStatusView"];
             /** Format: date-time */
             createdAt: string;
             /** Format: date-time */
@@ -17406,7 +17413,7 @@ export interface components {
             };
         };
         DnsService: {
-            /** @description The virtual IPs at which the nodes with the role dns answer. If empty, a cluster with one manager uses its node addresses. */
+            /** @description The virtual IPs at which the nodes with the role dns answer. A free address is added as a virtual IP. If empty, a cluster with one manager uses its node addresses. */
             addresses: string[];
             /** @description The host names in the NS records of every zone, including those of secondaries. */
             nameServers: string[];
@@ -17421,7 +17428,7 @@ export interface components {
         };
         DnsServiceSpec: {
             /**
-             * @description The virtual IPs at which the nodes with the role dns answer. If empty, a cluster with one manager uses its node addresses. The default is [].
+             * @description The virtual IPs at which the nodes with the role dns answer. A free address is added as a virtual IP. If empty, a cluster with one manager uses its node addresses. The default is [].
              * @example [
              *       "192.0.2.53"
              *     ]

@@ -133,7 +133,7 @@ describe('the DNS service', () => {
   });
 
   it.each([
-    [{ addresses: ['192.0.2.54'] }, /not one of the cluster's virtual IPs/],
+    [{ addresses: ['ns1.example'] }, /not an IP address/],
     [{ nameServers: ['192.0.2.53'] }, /not a full host name/],
     [{ contact: 'dns@bad host' }, /not a valid name/],
     [{ secondaries: ['ns.example.net'] }, /must be ADDRESS or ADDRESS@PORT/],
@@ -141,6 +141,20 @@ describe('the DNS service', () => {
   ])('refuses %j', async (change, message) => {
     const answer = await admin.post('/dns-services', { name: 'main', spec: { ...service, ...change } });
     expect([answer.status, answer.text]).toEqual([400, expect.stringMatching(message)]);
+  });
+
+  it('adds a free address as a virtual IP in the same change, if the user may add addresses', async () => {
+    const body = { name: 'main', spec: { ...service, addresses: ['192.0.2.53', '192.0.2.54'] } };
+    const expiresAt = new Date(Date.now() + 86_400_000);
+    const token = await admin.post('/tokens', { name: 'sites', spec: { scopes: ['sites:write'], expiresAt } });
+    const forSites = admin.with((token.body as { secret: string }).secret);
+    expect((await forSites.post('/dns-services', body)).text).toContain('the scope addresses:write');
+    const onQuorumIp = { name: 'main', spec: { ...service, addresses: ['10.77.0.1'] } };
+    expect(problemOf(await admin.post('/dns-services', onQuorumIp)).code).toBe('address-in-use');
+    const { revision } = (await admin.post('/dns-services', body)).body as { revision: number };
+    expect((await admin.get('/addresses')).text).toContain('192.0.2.54');
+    expect((await admin.post(`/revisions/${revision}/undo`, {})).status).toBe(202);
+    expect((await admin.get('/addresses')).text).not.toContain('192.0.2.54');
   });
 
   it('balances both protocols over the nodes with the role', async () => {

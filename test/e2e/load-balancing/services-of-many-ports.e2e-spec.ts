@@ -105,6 +105,15 @@ describe('a service with several ports', () => {
     await admin.delete(`/virtual-services/${id}`);
   });
 
+  it('gets a further address that is no virtual IP yet, if asked to add it', async () => {
+    const { id } = await create('growing', { address: '192.0.2.81', ports: ['tcp/6000', 'tcp/6001'] });
+    const [path, spec] = [`/virtual-services/${id}`, { addresses: ['192.0.2.81', '192.0.2.99'] }];
+    expect((await admin.patch(path, { spec })).text).toContain('createAddress');
+    expect((await admin.patch(path, { spec, createAddress: true })).body).toMatchObject({ object: { spec } });
+    await admin.delete(path);
+    await admin.delete(`/addresses/${await addressId('192.0.2.99')}`);
+  });
+
   it('never shares a port at an address with another service, whichever came first', async () => {
     await create('ssh', { protocol: 'tcp', address: '192.0.2.82', port: 22 });
     const wide = await refusal({ addresses: ['192.0.2.80', '192.0.2.82'], ports: ['udp/1-65535', 'tcp/20-25'] });

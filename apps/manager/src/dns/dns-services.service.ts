@@ -13,8 +13,9 @@ import type { KindApi } from '../changes/kinds/kind-api.js';
 import { kindBodies, type NewObject, type ObjectPatch } from '../changes/kinds/kind-bodies.js';
 import { KindObjects } from '../changes/kinds/kind-objects.js';
 import { KindServices } from '../changes/kinds/kind-services.js';
+import { AddressesService } from '../load-balancing/addresses/addresses.service.js';
 import { assertNodeAddressIsDefault } from '../load-balancing/addresses/node-addresses.js';
-import { readServiceAddresses, readNodeAddresses } from '../load-balancing/addresses/read-addresses.js';
+import { readNodeAddresses } from '../load-balancing/addresses/read-addresses.js';
 import type { Actor } from '../platform/actor/actor.js';
 import type { Precondition } from '../platform/http/headers/etag.js';
 import { invalidInput } from '../platform/http/problems/validation.pipe.js';
@@ -22,7 +23,7 @@ import { SiteObjectEntity } from '../sites/model/site-object.entity.js';
 import { DnsBalancing } from './dns-balancing.js';
 import { readField } from './dns-input.js';
 import { parseSecondary } from './dns-sections.js';
-import { DnsServiceEntity, type DnsServiceSpec } from './dns-service.entity.js';
+import { DnsServiceEntity, type DnsServiceSpec, readDnsService } from './dns-service.entity.js';
 import { readAddressBook } from '../load-balancing/addresses/address-book.js';
 import { listNameServerAddresses } from './dns-zone.js';
 import { DnsAvailability } from './dns-availability.js';
@@ -56,6 +57,7 @@ export class DnsServices extends KindObjects<DnsServiceEntity, Partial<DnsServic
     services: KindServices,
     private readonly balancing: DnsBalancing,
     private readonly availability: DnsAvailability,
+    private readonly addresses: AddressesService,
   ) {
     super(services, dnsServiceApi, { entity: DnsServiceEntity, lock: 'hosting' });
   }
@@ -101,12 +103,6 @@ export class DnsServices extends KindObjects<DnsServiceEntity, Partial<DnsServic
       throw invalidInput([{ pointer: '/spec/keySecret', message: 'is needed, because there are secondaries' }]);
     const addresses =
       spec.addresses.length === 0 ? await readDefaultAddresses(tx) : [...new Set(spec.addresses.map(canonicalAddress))];
-    const virtualIps = await readServiceAddresses(tx);
-    const unknown = addresses.find((address) => !virtualIps.includes(address));
-    if (unknown !== undefined)
-      throw invalidInput([
-        { pointer: '/spec/addresses', message: `${unknown} is not one of the cluster's virtual IPs` },
-      ]);
     const [user = '', host = ''] = spec.contact.split('@');
     return {
       ...spec,
@@ -127,6 +123,8 @@ export class DnsServices extends KindObjects<DnsServiceEntity, Partial<DnsServic
   private withBalancing(change: Change<DnsServiceEntity>, terms: ChangeTerms): Change<DnsServiceEntity> {
     const work: typeof change.work = async (tx) => {
       const changed = await change.work(tx);
+      for (const address of (await readDnsService(tx))?.spec.addresses ?? [])
+        await this.addresses.addIfNew(tx, change.actor, address, '/spec/addresses');
       await this.balancing.provide(tx, change.actor, terms);
       return changed;
     };

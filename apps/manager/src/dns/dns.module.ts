@@ -6,6 +6,7 @@ import { MachineStatesModule } from '../fleet/machine-documents/machine-states.m
 import { MachinesModule } from '../fleet/machines/machines.module.js';
 import { ObservationsModule } from '../fleet/observations/observations.module.js';
 import { StoredDocumentsModule } from '../fleet/stored-documents/stored-documents.module.js';
+import { AddressesModule } from '../load-balancing/addresses/addresses.module.js';
 import { LoadBalancingModule } from '../load-balancing/services/load-balancing.module.js';
 import { AlarmsModule } from '../records/alarms/alarms.module.js';
 import { SitesModule } from '../sites/sites.module.js';
@@ -29,6 +30,7 @@ import { DnsAvailability } from './dns-availability.js';
 /** Authoritative DNS for the domains of sites. */
 @Module({
   imports: [
+    AddressesModule,
     AlarmsModule,
     SitesModule,
     LoadBalancingModule,

@@ -13,7 +13,7 @@ export const dnsService = defineKind({
       type: 'text',
       isList: true,
       label: 'Addresses',
-      help: 'The virtual IPs at which the nodes with the role dns answer. If empty, a cluster with one manager uses its node addresses.',
+      help: 'The virtual IPs at which the nodes with the role dns answer. A free address is added as a virtual IP. If empty, a cluster with one manager uses its node addresses.',
       default: '',
       example: '192.0.2.53',
       isColumn: true,

@@ -36,7 +36,10 @@ interface CreationOptions {
 }
 type AddOptions = ServiceOptions & ControlledOptions & Pick<PlaceOptions, 'ports'> & CreationOptions;
 
-type UpdateOptions = ServiceOptions & ControlledOptions & PlaceOptions & { readonly rename?: string };
+type UpdateOptions = ServiceOptions &
+  ControlledOptions &
+  PlaceOptions &
+  Pick<CreationOptions, 'createAddress'> & { readonly rename?: string };
 
 /** Adds `virtual-services list | show | add | update | remove`. */
 export function addVirtualServices(program: Command, sessionOf: SessionOf): void {
@@ -89,6 +92,7 @@ export function addVirtualServices(program: Command, sessionOf: SessionOf): void
     .description('change a virtual service; omitted settings are kept')
     .option('--rename <name>', 'the new name')
     .option('--addresses <list>', 'replace the virtual IPs of a multi-port service', commaList)
+    .option('--create-address', 'also add the new addresses as virtual IPs')
     .action(async (name: string, options: UpdateOptions, command: Command) => {
       const session = sessionOf(command);
       const { body, etag } = await serviceOf(session, name);
@@ -98,6 +102,7 @@ export function addVirtualServices(program: Command, sessionOf: SessionOf): void
         params: { path: { id: body.id }, header: { 'If-Match': etag }, query: controlledQuery(options) },
         body: {
           spec: { ...place, ...serviceSettings(options) },
+          ...(options.createAddress === true ? { createAddress: true } : {}),
           ...(options.rename === undefined ? {} : { name: options.rename }),
         },
       });

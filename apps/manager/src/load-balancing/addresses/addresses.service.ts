@@ -1,3 +1,4 @@
+import { isIP } from 'node:net';
 import { Injectable } from '@nestjs/common';
 import { type AddressFamily, canonicalAddress, familyOf, hostPrefixLength, splitPrefix } from '#libs/domain';
 import { actions, advise, DomainError } from '#libs/errors';
@@ -105,6 +106,19 @@ export class AddressesService {
         return { subject: subjectOf(object), before: null, after: audited(object), object };
       },
     };
+  }
+
+  /** Adds an address that the input of another object names at `pointer`, unless it is a virtual IP already. */
+  async addIfNew(tx: EntityManager, actor: Actor, address: string, pointer: string): Promise<void> {
+    if (isIP(address) === 0) throw invalidInput([{ pointer, message: `${address} is not an IP address` }]);
+    if (await tx.existsBy(AddressEntity, { address: canonicalAddress(address), purpose: 'virtual-ip' })) return;
+    if (!actor.scopes.has('addresses:write')) {
+      const message = `${address} is not one of the cluster's virtual IPs, and adding it needs the scope addresses:write`;
+      throw invalidInput([{ pointer, message }]);
+    }
+    await assertHostAddress(tx, { address, prefixLength: hostPrefixLength(familyOf(address)) }, pointer);
+    await this.assertFree(tx, canonicalAddress(address), null, pointer);
+    await this.add(tx, { address }, [], '/spec');
   }
 
   /** Adds a virtual IP in the caller's transaction. `at` is the JSON Pointer to the spec in the caller's input. */

@@ -368,6 +368,12 @@ export class PatchVirtualService {
   @IsTags()
   tags?: string[];
 
+  /** If true, each address is added as a virtual IP if it is not one yet. */
+  @ApiPropertyOptional()
+  @Optional()
+  @IsBoolean()
+  createAddress?: boolean;
+
   @Optional()
   @IsObject()
   @ValidateNested()

@@ -138,7 +138,7 @@ export class VirtualServicesService {
     // Check the ports before renaming, because the check excludes this service by its stored name.
     if (movePlace(service, input.spec ?? {})) {
       await assertEntrancesFree(tx, service);
-      await this.virtualIps.assertAllUsable(tx, service, false);
+      await this.virtualIps.assertAllUsable(tx, service, input.createAddress ?? false);
     }
     if (input.name !== undefined && input.name !== service.name) {
       await assertNameFree(tx, input.name);

@@ -46,6 +46,7 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
   const check = draft.check === null || draft.check === 'kept' ? (known ?? NO_CHECK) : draft.check;
   const pool = draft.pool === null || draft.pool === 'kept' ? toPoolDraft(shown.pool) : draft.pool;
   const { wrong } = parsePorts(ports);
+  const hasOtherAddresses = addresses !== (spec.addresses ?? []).join(', ');
   const edit = (revision: number): Edit => {
     return {
       resource: 'virtual-service',
@@ -54,10 +55,11 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
       revision,
       body: {
         ...(name === service.name ? {} : { name }),
+        ...(hasOtherAddresses && { createAddress: true }),
         spec: {
           ...(isEnabled === spec.enabled ? {} : { enabled: isEnabled }),
           ...(ports === formatPorts(spec.ports ?? []) ? {} : { ports: parsePorts(ports).ports }),
-          ...(addresses === (spec.addresses ?? []).join(', ') ? {} : { addresses: splitList(addresses) }),
+          ...(hasOtherAddresses && { addresses: splitList(addresses) }),
           ...buildInheritableChanges(draft, spec, shown),
         },
       },

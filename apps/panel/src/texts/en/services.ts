@@ -102,7 +102,7 @@ export const services = {
     },
     editTitle: (name: string) => `Edit ${name}`,
     save: 'Save',
-    addressesHelp: 'All virtual IPs of the service, comma-separated.',
+    addressesHelp: 'All virtual IPs of the service, comma-separated. A free address is added as a virtual IP.',
     enabled: 'Enabled',
     enabledHelp: 'A disabled service is removed from all directors, and its clients are refused.',
     unknownCheck: 'This type of check can be edited only through the API or the CLI. It stays unchanged.',
