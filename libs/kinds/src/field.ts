@@ -78,6 +78,8 @@ export interface ReferenceField extends FieldBase {
   readonly kind: string;
   /** A list is empty by default. A single reference is required. */
   readonly isList?: boolean;
+  /** If there is only one object to choose from, the form for a new object puts it into the list. */
+  readonly picksOnlyChoice?: boolean;
   /** If true, a single reference may be empty, unless the service of the kind then chooses the object. */
   readonly isOptional?: boolean;
 }

@@ -21,6 +21,8 @@ export interface Kind {
   readonly exampleName?: string;
   /** Set if a cluster has at most one such object. The form then uses `exampleName` instead of asking for a name. */
   readonly isSingle?: boolean;
+  /** Set if users need not choose a name. The form then makes one from these fields, or else from the noun. */
+  readonly namedAfter?: readonly string[];
   /** Set if each object belongs to a site. It then has the site's grants, and is removed and restored with the site. */
   readonly owner?: 'site';
   /** The most objects of this kind that one site may own. */

@@ -707,7 +707,7 @@ describe('a site', () => {
     await page.getByRole('region', { name: 'Databases', exact: true }).getByText('Ready').waitFor();
     await button('Add database user').click();
     await dialog.getByLabel(/^Name/).fill('anna');
-    await dialog.getByRole('checkbox', { name: 'shop_wp' }).check();
+    await dialog.getByRole('checkbox', { name: 'shop_wp', checked: true }).waitFor();
     await submit('Save');
     await dialog.getByText('Copy this now. Directorate cannot show it again.').waitFor();
     await page.reload();

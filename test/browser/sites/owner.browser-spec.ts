@@ -165,6 +165,29 @@ it('says nothing about them in refusals, confirmations or the list', async () =>
   await expectOwnerWords(page);
 });
 
+it('lets the owner purge a deleted database', async () => {
+  const id = await requireAccepted(account.customer.post('/databases', { site: 'shop', name: 'former', spec: {} }));
+  await requireAccepted(account.customer.delete(`/databases/${id}`));
+  await page.goto(`/panel/sites/${account.siteId}/databases`);
+  await page.getByRole('button', { name: 'Purge former' }).waitFor();
+  await expectFit(page, 'owner-removed-database');
+  await press('Purge former');
+  await page.getByRole('dialog').getByRole('textbox').fill('former');
+  await press('Purge');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Purge former' }).waitFor({ state: 'detached' });
+  expect((await account.customer.get('/removed-databases?site=shop')).body).toEqual({ items: [] });
+});
+
+it('ticks the only database for a new user, who can still go without it', async () => {
+  await page.goto(`/panel/sites/${account.siteId}/databases`);
+  await press('Add database user');
+  await page.getByRole('checkbox', { name: 'orders', checked: true }).click();
+  await expectFit(page, 'owner-database-user');
+  expect(await page.getByRole('checkbox', { name: 'orders' }).isChecked()).toBe(false);
+  await scanDialog();
+});
+
 it('lands an owner of two sites on the list', async () => {
   await requireAccepted(account.customer.post('/sites', { spec: { domains: ['blog.example'] } }));
   await page.goto('/panel/');

@@ -47,7 +47,7 @@ describe('the page of a site', () => {
 
   it('adds a redirect, but no loop', async () => {
     await button('Add redirect').click();
-    await field('Name').fill('old-blog');
+    await field('Name').fill('Old blog');
     await field('Path').fill('/blog');
     await field('Target').fill('/blog/new');
     await page.getByRole('checkbox', { name: 'Prefix', exact: true }).check();
@@ -57,13 +57,14 @@ describe('the page of a site', () => {
     await field('Target').fill('https://news.example/<b>articles</b>');
     await button('Save').click();
     await card('Redirects').getByText('<b>articles</b>').waitFor();
-    expect((await admin.get('/redirects')).body).toMatchObject({ items: [{ spec: { isPrefix: true, status: 301 } }] });
+    expect((await admin.get('/redirects')).body).toMatchObject({
+      items: [{ name: 'Old-blog', spec: { isPrefix: true, status: 301 } }],
+    });
   });
 
   it('protects a directory with a password that is shown once', async () => {
     const dialog = page.getByRole('dialog');
     await button('Add protected directory').click();
-    await field('Name').fill('staff');
     await field('Path').fill('/staff');
     await field('User name').fill('ada');
     await expectFit(page, 'site-protected-directory-form');
@@ -72,6 +73,8 @@ describe('the page of a site', () => {
     await dialog.getByRole('button').last().click();
     await card('Protected directories').getByText('/staff').waitFor();
     await expectFit(page, 'site-requests');
-    expect((await admin.get('/protected-directories')).body).toMatchObject({ items: [{ spec: { password: null } }] });
+    expect((await admin.get('/protected-directories')).body).toMatchObject({
+      items: [{ name: 'staff-ada', spec: { password: null } }],
+    });
   });
 });

@@ -11,6 +11,7 @@ import { oneTimePassword } from '../ui/secret/one-time-password.js';
 import { SecretDialog } from '../ui/secret/secret-dialog.js';
 import { type Draft, draftOf, specOf } from './field-drafts.js';
 import { KindForm } from './kind-form.js';
+import { suggestName } from './object-name.js';
 import { ReferenceInput } from './reference-input.js';
 
 const t = texts.kinds;
@@ -63,7 +64,14 @@ export function FieldInput({ name, field, value, isNew, siteId, onChange }: Inpu
       return <Choice {...common} options={field.choices.map((choice) => [choice, choice] as const)} />;
     case 'reference':
       return (
-        <ReferenceInput field={field} siteId={siteId} pointer={common.pointer} value={value} onChange={onChange} />
+        <ReferenceInput
+          field={field}
+          siteId={siteId}
+          pointer={common.pointer}
+          isNew={isNew}
+          value={value}
+          onChange={onChange}
+        />
       );
     case 'secret': {
       const isEntered = isNew && field.isGenerated !== true;
@@ -82,6 +90,8 @@ interface FieldsFormProps {
   readonly siteId?: string;
   /** The name, if it cannot change or the inputs in `children` ask for it. */
   readonly fixedName?: string;
+  /** The names of other objects, which a suggested name avoids. */
+  readonly takenNames?: readonly string[];
   readonly children?: ReactNode;
   /** Further fields to show under "More settings". */
   readonly rareFields?: readonly string[];
@@ -97,12 +107,16 @@ export function FieldsForm({
   onClose,
   children,
   rareFields = [],
+  takenNames = [],
   renderResult,
   ...form
 }: FieldsFormProps): ReactElement {
   const { kind, present } = form;
   const [draft, setDraft] = useState<Draft>(() => draftOf(kind, present?.spec ?? null));
   const [spares] = useState(() => fieldsOf(kind).map(() => oneTimePassword()));
+  // A repeated request must have the same name, even if the list has got the new object meanwhile.
+  const [taken] = useState(takenNames);
+  const nameWords = kind.namedAfter?.map((name) => draft[name] ?? '');
   const [isSaved, setSaved] = useState(false);
   const [isClosed, setClosed] = useState(false);
   const generated = fieldsOf(kind).flatMap(([name, field], index) =>
@@ -142,6 +156,7 @@ export function FieldsForm({
       {...form}
       words={{ ...t.of(kind), name: t.name }}
       spec={{ ...specOf(kind, draft), ...Object.fromEntries(generated.map(({ name, secret }) => [name, secret])) }}
+      {...(nameWords && { suggestedName: present?.name ?? suggestName(nameWords, kind.noun, taken) })}
       onSaved={() => setSaved(true)}
       onClose={() => setClosed(true)}
       more={rareInputs.length > 0 ? rareInputs : undefined}

@@ -2,14 +2,16 @@ import { useState, type ReactElement, type ReactNode } from 'react';
 import { objectClient } from '#libs/api-client/browser';
 import type { ListedKind } from '#libs/kinds';
 import { answerOf, api } from '../api/client.js';
-import { type Shared } from '../api/outdated.js';
+import { Outdated, type Shared } from '../api/outdated.js';
 import { useTrackOperation } from '../changes/changes.js';
+import { isTakenElsewhere } from '../changes/insistence.js';
 import { useTwoEditors } from '../changes/two-editors.js';
 import { texts } from '../texts/index.js';
 import { TextField } from '../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../ui/dialogs/form-dialog.js';
 import { MoreSettings } from '../ui/dialogs/more-settings.js';
 import { useToasts } from '../ui/toasts/toasts.js';
+import { toObjectName } from './object-name.js';
 
 interface KindFormProps<Spec> {
   readonly kind: ListedKind;
@@ -25,6 +27,8 @@ interface KindFormProps<Spec> {
   readonly present: (Shared & { readonly name: string }) | null;
   /** The name, if it follows from other fields. The form then does not ask for one. */
   readonly fixedName?: string;
+  /** Makes the name optional. What the user types is then turned into a valid name. */
+  readonly suggestedName?: string;
   readonly spec: Spec;
   readonly isFit?: boolean;
   /** Reads the fields that are only available asynchronously, such as the contents of a chosen file. */
@@ -42,7 +46,9 @@ interface KindFormProps<Spec> {
 export function KindForm<Spec extends object>(props: KindFormProps<Spec>): ReactElement {
   const { kind, siteId, words, present, spec, isFit = true, readMore, onSaved, onClose, children, more } = props;
   const [name, setName] = useState(present?.name ?? (kind.isSingle === true ? kind.exampleName : ''));
-  const body = { name: props.fixedName ?? name.trim(), spec };
+  const { suggestedName } = props;
+  const typedName = suggestedName === undefined ? name.trim() : toObjectName(name) || suggestedName;
+  const body = { name: props.fixedName ?? typedName, spec };
   const { dialog, patchOf } = useTwoEditors(present, body);
   const trackOperation = useTrackOperation();
   const toasts = useToasts();
@@ -50,16 +56,23 @@ export function KindForm<Spec extends object>(props: KindFormProps<Spec>): React
   const save = async (attempt: Attempt) => {
     await props.prepare?.();
     const read = await readMore?.();
+    const query = { dryRun: attempt.dryRun, ...(isTakenElsewhere(attempt.over) && { insistOnAddresses: true }) };
     if (present !== null) {
       const patch = patchOf(attempt);
-      return answerOf(client.patch({ ...patch, body: { ...patch.body, spec: { ...patch.body.spec, ...read } } }));
+      const params = { ...patch.params, query };
+      return answerOf(client.patch({ params, body: { ...patch.body, spec: { ...patch.body.spec, ...read } } }));
     }
-    const params = { query: { dryRun: attempt.dryRun } };
+    const params = { query };
     return answerOf(client.create({ params, body: { site: siteId, name: body.name, spec: { ...spec, ...read } } }));
   };
   return (
     <FormDialog
       {...dialog}
+      insist={{
+        codes: [...dialog.insist.codes, 'address-in-use'],
+        text: (code) => (code === 'address-in-use' ? texts.wizard.useAnyway : texts.changes.both),
+        only: (error) => error instanceof Outdated || isTakenElsewhere(error),
+      }}
       title={present === null ? words.addTitle : words.editTitle(present.name)}
       submit={texts.kinds.save}
       isFit={body.name !== '' && isFit}
@@ -75,11 +88,11 @@ export function KindForm<Spec extends object>(props: KindFormProps<Spec>): React
       {props.fixedName === undefined && kind.isSingle !== true && (
         <TextField
           label={words.name}
-          help={words.nameHelp}
+          help={typedName === name.trim() ? words.nameHelp : texts.kinds.savedAs(typedName)}
           value={name}
           onChange={setName}
           pointer="/name"
-          isRequired
+          isRequired={suggestedName === undefined}
           autoFocus
         />
       )}

@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import { useEffect, type ReactElement } from 'react';
+import { useEffect, useRef, type ReactElement } from 'react';
 import { type NamedObject, objectClient } from '#libs/api-client/browser';
 import { findKind, readScopeOf, type ReferenceField } from '#libs/kinds';
 import { answerOf, api } from '../api/client.js';
@@ -17,6 +17,7 @@ interface ReferenceInputProps {
   readonly field: ReferenceField;
   readonly siteId: string | undefined;
   readonly pointer: string;
+  readonly isNew: boolean;
   readonly value: string;
   readonly onChange: (value: string) => void;
 }
@@ -28,6 +29,8 @@ function useNames(type: string, siteId: string | undefined): readonly string[] |
   const ofSite = kind?.owner === 'site' && siteId !== undefined ? { site: siteId } : null;
   const isReadable = ofSite !== null || (kind !== undefined && scopes.includes(readScopeOf(kind)));
   const { data, isError } = useQuery({
+    // The form decides by the first names that it gets, so they must not be those of an earlier form.
+    gcTime: 0,
     queryKey: [type, 'names', ofSite],
     queryFn: () => answerOf(objectClient<NamedObject>(api, kind?.path ?? '').list({ ...ofSite, limit: LISTED_COUNT })),
     enabled: isReadable,
@@ -37,13 +40,19 @@ function useNames(type: string, siteId: string | undefined): readonly string[] |
 }
 
 /** Lets the user pick the objects that a field refers to. */
-export function ReferenceInput({ field, siteId, pointer, value, onChange }: ReferenceInputProps): ReactElement {
+export function ReferenceInput({ field, siteId, pointer, isNew, value, onChange }: ReferenceInputProps): ReactElement {
   const { label, isList = false, isOptional = false } = field;
   const names = useNames(field.kind, siteId);
   const preselected = value === '' && !isList && !isOptional ? names?.[0] : undefined;
   useEffect(() => {
     if (preselected !== undefined) onChange(preselected);
   }, [preselected, onChange]);
+  const isFirstLoad = useRef(true);
+  useEffect(() => {
+    if (names === undefined || !isFirstLoad.current) return;
+    isFirstLoad.current = false;
+    if (isNew && field.picksOnlyChoice === true && names?.length === 1) onChange(names.join());
+  }, [names, isNew, field, onChange]);
   const help = names?.length === 0 ? `${field.help} ${t.noneYet}` : field.help;
   const common = { label, help, pointer };
   if (names === null)

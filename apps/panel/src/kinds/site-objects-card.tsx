@@ -80,7 +80,15 @@ export function SiteObjectsCard<Row extends Owned>(props: SiteObjectsCardProps<R
   const rows = list.data?.pages.flatMap(({ items }) => items) ?? [];
   const form: RenderForm<Row> =
     props.form ??
-    ((present, onClose) => <FieldsForm kind={kind} siteId={site.id} present={present} onClose={onClose} />);
+    ((present, onClose) => (
+      <FieldsForm
+        kind={kind}
+        siteId={site.id}
+        takenNames={rows.map(({ name }) => name)}
+        present={present}
+        onClose={onClose}
+      />
+    ));
   const grant = props.isForOperators === true ? {} : { granted: grantedSite(site) };
   const actions = useKindActions({ kind, words, rows, form, ...grant });
   const isCustomer = useIsCustomer();

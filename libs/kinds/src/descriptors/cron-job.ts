@@ -7,6 +7,8 @@ export const cronJob = defineKind({
   path: '/api/v1/cron-jobs',
   scope: 'sites',
   exampleName: 'wp-cron',
+  // The command can contain a password, and everybody who sees the site can read the name.
+  namedAfter: [],
   owner: 'site',
   maxPerSite: 100,
   fields: {

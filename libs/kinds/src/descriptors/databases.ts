@@ -63,6 +63,7 @@ export const databaseUser = defineKind({
       type: 'reference',
       kind: 'database',
       isList: true,
+      picksOnlyChoice: true,
       label: 'Databases',
       help: "The site's databases that the user may access.",
       isColumn: true,

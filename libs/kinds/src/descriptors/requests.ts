@@ -7,6 +7,7 @@ export const redirect = defineKind({
   path: '/api/v1/redirects',
   scope: 'sites',
   exampleName: 'old-blog',
+  namedAfter: ['path'],
   owner: 'site',
   maxPerSite: 200,
   fields: {
@@ -73,6 +74,7 @@ export const protectedDirectory = defineKind({
   path: '/api/v1/protected-directories',
   scope: 'sites',
   exampleName: 'staff',
+  namedAfter: ['path', 'user'],
   owner: 'site',
   maxPerSite: 50,
   fields: {

@@ -4,6 +4,7 @@ import { capitalize, type Kind, withArticle } from '#libs/kinds';
 export const kinds = {
   kinds: {
     name: 'Name',
+    savedAs: (name: string) => `Optional. It will be saved as ${name}.`,
     state: 'State',
     save: 'Save',
     edit: 'Edit',
