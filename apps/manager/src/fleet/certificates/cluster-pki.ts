@@ -1,7 +1,8 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { mkdir, readFile } from 'node:fs/promises';
-import { hostname } from 'node:os';
+import { hostname, networkInterfaces } from 'node:os';
 import { join } from 'node:path';
+import { unusableBecause } from '#libs/domain';
 import { createCa, isDue, issueServerCertificate, managerServerName, renewCa } from '#libs/pki';
 import { ulid } from 'ulid';
 import { writeWhole } from '../../platform/common/whole-file.js';
@@ -13,6 +14,8 @@ import { writeWhole } from '../../platform/common/whole-file.js';
 const CA_YEARS = 10;
 /** macOS and iOS reject a lifetime of more than 825 days, which includes the day by which it is backdated. */
 const SERVER_DAYS = 820;
+/** A director can have thousands of virtual IPs, and each handshake carries the whole certificate. */
+const ADDRESSES_MAX = 32;
 
 /** The cluster's id and CA, as stored in `<stateDir>/pki`. */
 export interface ClusterPki {
@@ -60,7 +63,7 @@ async function ensureServerCertificate(directory: string, name: string, pki: Clu
   const { keyPem, certificatePem } = await issueServerCertificate({
     ...pki,
     dnsNames: [managerServerName(pki.clusterId), hostname(), 'localhost'],
-    ipAddresses: ['127.0.0.1', '::1'],
+    ipAddresses: ['127.0.0.1', '::1', ...listHostAddresses()],
     keyPem: key ?? undefined,
     now,
     days: SERVER_DAYS,
@@ -69,6 +72,16 @@ async function ensureServerCertificate(directory: string, name: string, pki: Clu
   // Append the CA certificate, so that a joining host can compare its fingerprint with the one in its join request.
   await writeWhole(join(directory, `${name}.pem`), certificatePem + pki.caPem, 0o644);
 }
+
+/**
+ * Lets programs such as curl verify the manager at its address. A new address does not cause a new certificate, because
+ * a browser that has made an exception for the old one would lose its connection to the panel.
+ */
+const listHostAddresses = (): string[] =>
+  Object.values(networkInterfaces())
+    .flatMap((addresses = []) => addresses.map(({ address }) => address))
+    .filter((address) => unusableBecause(address) === null)
+    .slice(0, ADDRESSES_MAX);
 
 /**
  * Whether a key belongs to a certificate. They are written as two files, so a power failure between the writes can
