@@ -11207,6 +11207,11 @@ export interface components {
         };
         /** @enum {string} */
         ImportedState: "shadow" | "adopted" | "skipped";
+        KeyHolderView: {
+            /** @example shop */
+            name: string;
+            id: string;
+        };
         /** @enum {string} */
         ShadowPresence: "foreign" | "ours" | "missing" | "unknown";
         ShadowStepView: {
@@ -11252,6 +11257,9 @@ export interface components {
             remarks: string[];
             /** @description The virtual service that was created by adopting it. */
             virtualServiceId: string | null;
+            /** @description Another virtual service that already has this address and port, or this mark. It prevents the adoption. */
+            takenBy: components["schemas"]["KeyHolderView"] | null;
+            /** @description Empty while `takenBy` is set. */
             shadows: components["schemas"]["ShadowView"][];
             source: components["schemas"]["SourceView"];
         };

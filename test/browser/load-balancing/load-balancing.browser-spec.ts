@@ -483,6 +483,14 @@ describe('load balancing in the panel', () => {
     await inDialog('Adopt').click();
     await dialog().waitFor({ state: 'hidden' });
     expect((await serviceOf('taken-over')).key).toBe('tcp 192.0.2.200:80');
+
+    await button('Import a configuration').first().click();
+    await dialog().getByLabel('Source').selectOption('ipvsadm-save');
+    await dialog().getByLabel('Text').fill('-A -t 192.0.2.200:80 -s wlc\n');
+    await inDialog('Import').click();
+    await page.getByRole('link', { name: 'Open taken-over' }).waitFor();
+    expect(await button('Adopt').count()).toBe(0);
+    await expectFit(page, 'imports-taken');
   });
 
   it.each(['services', 'operations', 'revisions', 'commands', 'events', 'audit', 'addresses', 'nodes'])(

@@ -55,6 +55,7 @@ interface Found {
   readonly key: string;
   readonly state: string;
   readonly virtualServiceId: string | null;
+  readonly takenBy: { name: string } | null;
   readonly shadows: readonly { presence: string; steps: readonly { command: string; reason: string }[] | null }[];
 }
 interface ImportBody {
@@ -260,8 +261,28 @@ describe('POST /imports/:id/services/:number/adopt', () => {
     );
   });
 
+  it('names the service that the cluster already has, and refuses without asking for a confirmation', async () => {
+    const text = '-A -t 192.0.2.80:80 -s wlc\n-a -t 192.0.2.80:80 -r 10.77.0.99:80 -g -w 1\n';
+    const { id, services } = await importOf({ source: 'ipvsadm-save', text });
+    expect(services).toMatchObject([{ takenBy: { name: 'web' }, shadows: [] }]);
+    expect(problemOf(await adopt(id, 1)).code).toBe('service-exists');
+  });
+
+  it('also finds the port among those of a multi-port service', async () => {
+    const spec = { kind: 'ports', addresses: ['192.0.2.80'], ports: ['tcp/5000-5010'], scheduler: 'rr' };
+    const made = await admin.post('/virtual-services', { name: 'range', spec }, { prefer: 'wait=10' });
+    expect(made.status).toBe(201);
+    const text = ['-t 192.0.2.80:5003', '-u 192.0.2.80:5003', '-t 192.0.2.80:5011'].map((key) => `-A ${key} -s rr\n`);
+    const { id, services } = await importOf({ source: 'ipvsadm-save', text: text.join('') });
+    expect(services.map(({ takenBy }) => takenBy?.name)).toEqual(['range', undefined, undefined]);
+    expect(problemOf(await adopt(id, 1)).code).toBe('service-exists');
+    const { object } = made.body as { object: { id: string } };
+    await admin.delete(`/virtual-services/${object.id}`, { 'if-match': '*', prefer: 'wait=10' });
+  });
+
   it('removes no server without confirmation', async () => {
     const { id } = await importOf({ source: 'keepalived', text: KEEPALIVED });
+    expect(problemOf(await adopt(id, 2, { name: 'web' })).code).toBe('name-taken');
     expect(problemOf(await adopt(id, 2)).code).toBe('confirmation-required');
     expect((await adopt(id, 2, { acceptRemovals: true })).status).toBe(200);
     expect(state?.director?.adopted).toEqual(['tcp 192.0.2.80:80', 'tcp 192.0.2.80:25']);

@@ -31,7 +31,8 @@ const COLUMNS: readonly Column<Schemas['ImportSummaryView']>[] = [
 ];
 
 /** Summarises, per director, how many steps adopting the service would need. */
-function shadowText({ shadows }: FoundService): string[] {
+function shadowText({ shadows, takenBy }: FoundService): string[] {
+  if (takenBy) return [`refused: the cluster has it as ${takenBy.name}`];
   return shadows.map(({ directorName, presence, steps }) => {
     if (steps === null) return `${directorName}: unknown`;
     const count = steps.length === 0 ? 'nothing to do' : `${steps.length} ${steps.length === 1 ? 'step' : 'steps'}`;
@@ -191,6 +192,7 @@ function showOne({ printer }: Session, view: ImportView, number: string): void {
   if (service === undefined) throw new UsageError(`The import has no service ${number}.`);
   const { name, key, state, source, remarks, virtualServiceId } = service;
   printer.object(service, { name, key, state, source: `${source.file}:${source.line}`, remarks, virtualServiceId });
+  if (service.takenBy) printer.note(`It cannot be adopted, because the cluster has it as ${service.takenBy.name}.`);
   for (const { directorName, presence, steps } of service.shadows) {
     printer.note(`${directorName}: ${presence}`);
     for (const { command, reason } of steps ?? []) printer.note(`  ${command}   (${reason})`);

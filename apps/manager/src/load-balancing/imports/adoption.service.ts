@@ -21,6 +21,7 @@ import {
   type DirectorComparison,
   compareWithDirector,
 } from './director-comparison.js';
+import { readKeyHolders } from './key-holders.js';
 
 export interface Adoption {
   readonly importId: string;
@@ -52,10 +53,12 @@ export class AdoptionService {
         const object = await lockImport(tx, adoption.importId);
         const row = await foundService(tx, adoption.importId, adoption.position);
         const service = await this.encrypted.decrypt(row);
+        await assertKeyFree(tx, service);
         comparisons.push(...reports.map((report) => compareWithDirector(service, report)));
         assertKnown(comparisons);
-        assertRemovalsAccepted(comparisons, adoption.input.acceptRemovals ?? false);
         const virtualServiceId = await this.adoptService(tx, actor, object, service, adoption, reports);
+        // This comes last, so that nobody is asked to confirm an adoption that is then refused.
+        assertRemovalsAccepted(comparisons, adoption.input.acceptRemovals ?? false);
         await tx.update(
           ImportedServiceEntity,
           { importId: object.id, position: row.position },
@@ -91,6 +94,14 @@ export class AdoptionService {
     ]);
     return object.id;
   }
+}
+
+async function assertKeyFree(tx: EntityManager, { key }: ImportedService): Promise<void> {
+  const holder = (await readKeyHolders(tx))(key);
+  if (holder === undefined) return;
+  throw new DomainError('service-exists', `${formatKey(key)} is already used by the virtual service ${holder.name}.`, {
+    hint: `Change ${holder.name} to match the import, and skip the imported service.`,
+  });
 }
 
 /** A service can be adopted only if the kernel tables of all directors are known. */

@@ -9,6 +9,7 @@ import { type ImportEntity, ImportedServiceEntity } from './import.entity.js';
 import type { FoundImport } from './imports.service.js';
 import { EncryptedServices } from './encrypted-services.js';
 import { type IndexedReport, indexReport, compareWithDirector } from './director-comparison.js';
+import { type FindHolder, readKeyHolders } from './key-holders.js';
 
 const stateOf = ({ virtualServiceId, isSkipped }: ImportedServiceEntity): ImportedState =>
   virtualServiceId !== null ? 'adopted' : isSkipped ? 'skipped' : 'shadow';
@@ -59,6 +60,7 @@ export class ImportViews {
     reports: readonly IndexedReport[],
   ): Promise<ImportView> {
     const compared = reports.filter(({ director }) => directorId === null || director.id === directorId);
+    const findHolder = await readKeyHolders(this.transactor.reader);
     return {
       id,
       revision,
@@ -67,7 +69,7 @@ export class ImportViews {
       source,
       directorId,
       addresses: foundAddresses.map((one) => ({ ...one, source: { ...one.source } })),
-      services: await Promise.all(rows.map((row) => this.serviceView(row, compared))),
+      services: await Promise.all(rows.map((row) => this.serviceView(row, compared, findHolder))),
       notTaken: notTaken.map((one) => ({ ...one })),
     };
   }
@@ -75,9 +77,11 @@ export class ImportViews {
   private async serviceView(
     row: ImportedServiceEntity,
     reports: readonly IndexedReport[],
+    findHolder: FindHolder,
   ): Promise<ImportedServiceView> {
     const service: ImportedService = await this.encrypted.decrypt(row);
-    const shadows = reports.map((report) => compareWithDirector(service, report));
+    const holder = row.virtualServiceId === null ? findHolder(service.key) : undefined;
+    const shadows = holder === undefined ? reports.map((report) => compareWithDirector(service, report)) : [];
     return {
       number: row.position,
       name: row.name,
@@ -87,6 +91,7 @@ export class ImportViews {
       source: { ...service.source },
       remarks: [...service.remarks],
       virtualServiceId: row.virtualServiceId,
+      takenBy: holder === undefined ? null : { id: holder.id, name: holder.name },
       shadows: shadows.map((shadow) => ({ ...shadow, steps: shadow.steps?.map((step) => ({ ...step })) ?? null })),
     };
   }

@@ -166,6 +166,13 @@ export class ShadowView {
 export const IMPORTED_STATES = ['shadow', 'adopted', 'skipped'] as const;
 export type ImportedState = (typeof IMPORTED_STATES)[number];
 
+export class KeyHolderView {
+  id!: string;
+
+  @ApiProperty({ example: 'shop' })
+  name!: string;
+}
+
 export class ImportedServiceView {
   /** Identifies the service in the URLs of this import. Counts from 1. */
   @ApiProperty({ type: 'integer', example: 1 })
@@ -193,6 +200,11 @@ export class ImportedServiceView {
   @ApiProperty({ type: 'string', nullable: true })
   virtualServiceId!: string | null;
 
+  /** Another virtual service that already has this address and port, or this mark. It prevents the adoption. */
+  @ApiProperty({ type: KeyHolderView, nullable: true })
+  takenBy!: KeyHolderView | null;
+
+  /** Empty while `takenBy` is set. */
   @ApiProperty({ type: [ShadowView] })
   shadows!: ShadowView[];
 }

@@ -19,11 +19,15 @@ import { ProblemCard } from '../../ui/problem-card.js';
 const t = texts.imports;
 type Found = Schemas['ImportedServiceView'];
 
+function describeAdoption({ shadows }: Found): string {
+  if (shadows.every(({ presence }) => presence === 'missing')) return t.createAbout;
+  return shadows.every(({ steps }) => steps?.length === 0) ? t.adoptAbout : t.changeAbout;
+}
+
 /** Adopts one imported service, after showing what the directors would change. */
 function AdoptDialog({ id, found, onClose }: { id: string; found: Found; onClose: () => void }): ReactElement {
   const trackOperation = useTrackOperation();
   const [name, setName] = useState(found.name);
-  const isRunning = found.shadows.some(({ presence }) => presence !== 'missing');
   const adopt = ({ over }: Attempt) =>
     answerOf(
       api.POST('/api/v1/imports/{id}/services/{number}/adopt', {
@@ -34,7 +38,7 @@ function AdoptDialog({ id, found, onClose }: { id: string; found: Found; onClose
   return (
     <ConfirmDialog
       title={t.adoptTitle(found.name)}
-      about={isRunning ? t.adoptAbout : t.createAbout}
+      about={describeAdoption(found)}
       isFit={name.trim() !== ''}
       size="medium"
       submit={t.adopt}
@@ -79,15 +83,17 @@ function FoundCard({ id, found }: { id: string; found: Found }): ReactElement {
     },
     onSuccess: () => trackOperation(null),
   });
-  const { name, key, state, remarks, virtualServiceId } = found;
+  const { name, key, state, remarks, virtualServiceId, takenBy } = found;
   const small = { scope: 'services:write', size: 'sm', variant: 'secondary' } as const;
   const actions = (
     <>
       {state === 'shadow' && (
         <>
-          <ActionButton {...small} onClick={() => setAdopt(true)}>
-            {t.adopt}
-          </ActionButton>
+          {takenBy === null && (
+            <ActionButton {...small} onClick={() => setAdopt(true)}>
+              {t.adopt}
+            </ActionButton>
+          )}
           <ActionButton {...small} onClick={() => mutate('skip')}>
             {t.skip}
           </ActionButton>
@@ -110,7 +116,8 @@ function FoundCard({ id, found }: { id: string; found: Found }): ReactElement {
       {isAdopt && <AdoptDialog id={id} found={found} onClose={() => setAdopt(false)} />}
       <CardHeader actions={{ actions }}>
         <CardTitle component="h2">
-          {name} <span className="soft">{key}</span> <Label isCompact>{t.states[state]}</Label>
+          {name} <span className="soft">{key}</span>{' '}
+          <Label isCompact>{state === 'shadow' && takenBy !== null ? t.taken : t.states[state]}</Label>
         </CardTitle>
       </CardHeader>
       <CardBody>
@@ -118,6 +125,14 @@ function FoundCard({ id, found }: { id: string; found: Found }): ReactElement {
         {remarks.map((remark) => (
           <p key={remark}>{remark}</p>
         ))}
+        {takenBy !== null && (
+          <p>
+            {t.takenWhy}{' '}
+            <Link to="/services/$id" params={{ id: takenBy.id }}>
+              {t.openService(takenBy.name)}
+            </Link>
+          </p>
+        )}
         {state === 'shadow' && <Shadows found={found} />}
       </CardBody>
     </Card>
