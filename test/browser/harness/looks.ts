@@ -45,6 +45,14 @@ export async function settledFaults(
 const CUT_OFF_BUTTONS = `[...document.querySelectorAll('[role=dialog] footer button')]
   .filter((button) => button.scrollWidth > button.clientWidth + 1).map((button) => button.textContent)`;
 
+const STRAY_EXPLANATIONS = `[...document.querySelectorAll('.pf-v6-c-radio__description, .pf-v6-c-check__description')]
+  .filter((text) => {
+    const option = text.parentElement;
+    const labels = [option, option.nextElementSibling].map((one) => one?.querySelector(':scope > label'));
+    const [box, own, next] = [text, ...labels].map((one) => one?.getBoundingClientRect());
+    return own && next && box.height > 0 && next.top >= box.bottom && next.top - box.bottom <= box.top - own.bottom;
+  }).map((text) => text.textContent)`;
+
 /** Checks the page's accessibility with axe in the light and dark themes, and its layout from 360 to 2560 pixels. */
 export async function expectFit(page: Page, name: string, moreTags?: readonly string[]): Promise<void> {
   const inBothThemes = async (where: string, picture?: string): Promise<void> => {
@@ -57,6 +65,9 @@ export async function expectFit(page: Page, name: string, moreTags?: readonly st
   };
   await loaded(page);
   await inBothThemes(name, name);
+  expect
+    .soft(await page.evaluate(STRAY_EXPLANATIONS), `the explanations of ${name} that stand near the wrong option`)
+    .toEqual([]);
   for (const width of [2560, 768, 360]) {
     await resize(page, width, 740);
     await eventually(`${name} to fit ${width} pixels`, 10_000, async () => (await overflow(page)) <= 0);
