@@ -32,6 +32,7 @@ let context: BrowserContext;
 let page: Page;
 const errors: string[] = [];
 const timers: NodeJS.Timeout[] = [];
+const programCommands: unknown[] = [];
 let connections = 3;
 
 /** The report of a director that has applied its whole document, with `connections` on each server. */
@@ -40,6 +41,10 @@ function reportOf(state: MachineState | null): Partial<MachineReport> {
   return {
     appliedRevision: state?.revision ?? 0,
     schedulers: ['rr', 'wlc'],
+    services: [
+      { name: 'phone', state: 'running', detail: 'pid 4711', since: at },
+      { name: 'web', state: 'stopped', detail: 'not enabled', since: at },
+    ],
     addresses: (state?.addresses ?? []).map(({ address, prefixLength }) => ({
       address,
       prefixLength,
@@ -85,6 +90,7 @@ async function member(name: string, roles: readonly ('director' | 'app-server')[
   let state: MachineState | null = null;
   await machine.work(async ({ commandId, type, payload }) => {
     if (type === 'machine-state.apply') ({ state } = payload as { state: MachineState });
+    if (type === 'service.control') programCommands.push(payload);
     await machine.answer(redis, commandId);
   });
   const speak = (): Promise<void> => machine.report(redis, machine.machineReport(reportOf(state)));
@@ -177,7 +183,12 @@ describe('joining a node', () => {
     await page.getByRole('button', { name: 'Add ‘node-2’' }).click();
     await page.getByRole('list', { name: 'Steps' }).getByText("Wait for the node's first report").waitFor();
     await page.getByText('Node added successfully').waitFor();
-    await takePicture(page, 'node-added');
+    await page.getByText('No virtual service sends clients to node-2 yet.').waitFor();
+    await expectFit(page, 'node-added');
+    await page.getByRole('button', { name: 'Add to services…' }).click();
+    await dialog().getByRole('checkbox', { name: 'shop' }).check();
+    await expectFit(page, 'node-add-to-services');
+    await dialog().getByRole('button', { name: 'Cancel' }).click();
     await page.getByRole('button', { name: 'Open node-2' }).click();
     await heading('node-2');
     for (const name of ['Memory', 'Disk'])
@@ -262,6 +273,19 @@ describe('the settings of one director', () => {
     expect(await axeFaults(page)).toEqual([]);
     const all = (await cluster.admin.get('/director-settings')).body as { status: { effective: object } };
     expect(JSON.stringify(all.status.effective)).not.toContain('777');
+  });
+});
+
+describe("a node's programs", () => {
+  it('are started at once, and stopped after a question', async () => {
+    await page.goto(`/panel/nodes/${worker.id}/services`);
+    await page.getByRole('button', { name: 'Start web', exact: true }).click();
+    await expect.poll(() => programCommands).toEqual([{ service: 'web', action: 'start' }]);
+    expect(await page.getByRole('button', { name: 'Stop web' }).count()).toBe(0);
+    await expectFit(page, 'node-programs');
+    await page.getByRole('button', { name: 'Stop phone' }).click();
+    await dialog().getByRole('button', { name: 'Stop' }).click();
+    await expect.poll(() => programCommands.slice(1)).toEqual([{ service: 'phone', action: 'stop' }]);
   });
 });
 

@@ -22,6 +22,9 @@ import { addNodeNetwork } from './network.js';
 import { readText } from '../../text-file.js';
 import { addRecoverNode } from '../node-recovery/recover-node.js';
 
+const AFTER_JOIN =
+  'A new app server is added only to the services of the sites. Add it to other services with "directorate servers add", and start the programs of its catalogue with "directorate commands service".';
+
 const COLUMNS: readonly Column<Schemas['NodeView']>[] = [
   { heading: 'NAME', cell: ({ name }) => name },
   { heading: 'ROLES', cell: ({ spec }) => spec.roles },
@@ -123,8 +126,9 @@ export function addNodes(program: Command, sessionOf: SessionOf): void {
       });
       const { body } = unwrap(answer);
       // A dry run should show whether the host can join, which is what the test reports.
-      if (options.dryRun === true) await runJoinTest(session, join, options);
-      else await reportChange(session, body, options);
+      if (options.dryRun === true) return runJoinTest(session, join, options);
+      await reportChange(session, body, options);
+      if (join.roles.includes('app-server')) session.printer.note(AFTER_JOIN);
     });
 
   asChange(noun.command('update <name>'))

@@ -12,20 +12,21 @@ export interface Candidate {
 export const isSameServer = (one: ServerDraft, other: ServerDraft): boolean =>
   one.nodeId === other.nodeId && (one.nodeId !== null || one.name === other.name);
 
+export const canBeRealServer = ({ spec }: Node): boolean =>
+  spec.roles.some((role) => role !== 'director' && role !== 'manager' && role !== 'witness');
+
 /** Lists the nodes that could be real servers, followed by the external servers that the user has added. */
 export function listCandidates(nodes: readonly Node[], servers: readonly ServerDraft[]): Candidate[] {
-  const own = nodes
-    .filter(({ spec }) => spec.roles.some((role) => role !== 'director' && role !== 'manager' && role !== 'witness'))
-    .map((node): Candidate => {
-      const plain: ServerDraft = {
-        nodeId: node.id,
-        name: node.name,
-        isEnabled: false,
-        weight: '1',
-        method: 'direct-routing',
-        port: '',
-      };
-      return { node, server: servers.find((server) => isSameServer(server, plain)) ?? plain };
-    });
+  const own = nodes.filter(canBeRealServer).map((node): Candidate => {
+    const plain: ServerDraft = {
+      nodeId: node.id,
+      name: node.name,
+      isEnabled: false,
+      weight: '1',
+      method: 'direct-routing',
+      port: '',
+    };
+    return { node, server: servers.find((server) => isSameServer(server, plain)) ?? plain };
+  });
   return [...own, ...servers.filter(({ nodeId }) => nodeId === null).map((server) => ({ node: null, server }))];
 }

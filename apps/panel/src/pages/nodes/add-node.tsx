@@ -126,18 +126,20 @@ function ByKey({ onAnother }: { onAnother: () => void }): ReactElement {
   const pasted = usePastedKey(text);
   const { key } = pasted;
   return (
-    <>
-      <p className="soft">{t.why}</p>
-      <AddNodeForm
-        source={key !== null && !isKnown(key) ? { joinKey: text } : null}
-        nodeId={key?.nodeId ?? ''}
-        hostname={key?.hostname ?? ''}
-        waits={waitsForKey(key)}
-        submit={t.submit}
-        onAnother={onAnother}
-        head={(isLocked) => <PasteBox pasted={pasted} isLocked={isLocked} onChange={setText} />}
-      />
-    </>
+    <AddNodeForm
+      source={key !== null && !isKnown(key) ? { joinKey: text } : null}
+      nodeId={key?.nodeId ?? ''}
+      hostname={key?.hostname ?? ''}
+      waits={waitsForKey(key)}
+      submit={t.submit}
+      onAnother={onAnother}
+      head={(isLocked) => (
+        <>
+          <p className="soft">{t.why}</p>
+          <PasteBox pasted={pasted} isLocked={isLocked} onChange={setText} />
+        </>
+      )}
+    />
   );
 }
 

@@ -6,6 +6,7 @@ import { operationQuery } from '../../api/machines.js';
 import { texts } from '../../texts/index.js';
 import { OperationDetail } from '../../ui/operations/operation-detail.js';
 import { Loaded } from '../../ui/page.js';
+import { NextSteps } from './next-steps.js';
 
 const t = texts.join;
 
@@ -46,6 +47,7 @@ export function Joining({ operationId, nodeId, name, onRetry, onAnother }: Joini
               }
             />
           )}
+          {present.state === 'succeeded' && <NextSteps nodeId={nodeId} />}
           {(present.state === 'failed' || present.state === 'cancelled') && (
             <Alert
               isInline

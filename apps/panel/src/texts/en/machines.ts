@@ -70,9 +70,23 @@ export const machines = {
     directed: 'Virtual services that this director balances',
     balanced: 'Virtual services that use this node',
     balancedEmpty: 'No virtual service uses this node',
-    balancedEmptyWhy: 'To send traffic to this node, add it to a service under Load balancing.',
+    balancedEmptyWhy: 'To send traffic to this node, add it to a service.',
     own: 'Monitored programs',
     ownEmpty: 'The node’s service catalogue is empty',
+    programs: {
+      actions: { start: 'Start', stop: 'Stop', restart: 'Restart' },
+      title: (action: string, program: string, node: string) => `${action} ${program} on ${node}?`,
+      effects: {
+        stop: 'The program’s open connections are cut, and it stays stopped until you start it.',
+        restart: 'The program’s open connections are cut.',
+      },
+      controlled: (identity: string) => `Started and stopped by the identity ${identity}`,
+    },
+    addToServices: {
+      open: 'Add to services…',
+      title: (node: string) => `Add ${node} to services`,
+      about: 'The node gets the weight 1, and the port and forwarding method of each service’s other servers.',
+    },
     weight: 'Weight',
     wantedState: 'Desired state',
     events: 'Events',
@@ -96,7 +110,8 @@ export const machines = {
   },
   removal: {
     title: (count: number, name: string) => (count === 1 ? `Delete ${name}` : `Delete ${count} nodes`),
-    about: 'The node is drained, the cluster’s changes to it are undone, and it is removed from the cluster.',
+    about:
+      'The node is drained and taken out of its services. Its programs are stopped, and the cluster’s other changes to it are undone. Adding the node again does not restore any of this.',
     submit: 'Remove',
     phrase: (count: number) => `delete ${count} nodes`,
     impact: 'Impact',
@@ -207,5 +222,23 @@ export const machines = {
     goOn: 'Resume',
     open: (name: string) => `Open ${name}`,
     another: 'Add another node',
+    next: {
+      title: 'Next steps',
+      stopped: 'The programs of the node’s service catalogue do not start automatically. Start those that it needs.',
+      unused: (node: string) => `No virtual service sends clients to ${node} yet.`,
+      used: (node: string, services: readonly string[]) => `${node} is a real server of ${services.join(', ')}.`,
+      sites: 'The node is added to the services of the sites automatically, once it serves all sites.',
+      roles: {
+        manager: 'Create a store on this node',
+        director: 'Choose the services to balance',
+        'app-server': 'Show the virtual services',
+        sms: 'Give the gateway a link to an SMS provider',
+        standby: 'Make the node a standby of a redundancy group',
+        storage: 'Create a store or a replica on this node',
+        witness: 'Check the voters',
+        dns: 'Set up the name servers',
+        mail: 'Set up the mail service',
+      },
+    },
   },
 } as const;

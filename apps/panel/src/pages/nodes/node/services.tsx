@@ -1,4 +1,4 @@
-import { Card, CardBody, CardTitle, Label } from '@patternfly/react-core';
+import { Card, CardBody, CardTitle } from '@patternfly/react-core';
 import { useQuery } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ReactElement, ReactNode } from 'react';
@@ -9,10 +9,11 @@ import { Loaded, Nothing } from '../../../ui/page.js';
 import { ColumnTable } from '../../../ui/table/column-table.js';
 import type { Column } from '../../../ui/table/columns.js';
 import { healthColumn } from '../../../ui/table/common-columns.js';
+import { AddToServices } from './add-to-services.js';
+import { Programs } from './programs.js';
 
 const t = texts.node;
 const s = texts.services;
-const PROGRAMS = { running: 'success', failed: 'danger', stopped: 'warning' } as const;
 
 interface Named {
   readonly serviceId: string;
@@ -96,32 +97,15 @@ function VirtualServices({
   );
 }
 
-function Programs({ services }: { services: Schemas['NodeStatusView']['services'] }): ReactElement {
-  if (services.length === 0) return <p className="soft">{t.ownEmpty}</p>;
-  return (
-    <ul className="lines">
-      {services.map(({ name, state, detail }) => (
-        <li key={name}>
-          <Label isCompact variant="outline" status={PROGRAMS[state]}>
-            {state}
-          </Label>
-          <span className="grow">
-            <strong>{name}</strong> {detail}
-          </span>
-        </li>
-      ))}
-    </ul>
-  );
-}
-
 /** Shows the node's virtual services and the programs that run on it. */
 export function NodeServices({ node }: { node: Schemas['NodeView'] }): ReactElement {
   const services = useQuery(servicesQuery);
   return (
     <div className="stack">
       <Loaded query={services}>{({ items }) => <VirtualServices nodeId={node.id} all={items} />}</Loaded>
+      <AddToServices node={node} />
       <Part title={t.own}>
-        <Programs services={node.status.services} />
+        <Programs node={node} />
       </Part>
     </div>
   );
