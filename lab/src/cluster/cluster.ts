@@ -13,7 +13,8 @@ import type { Step } from './step.js';
 
 export interface ClusterPlan extends Omit<ManagersOptions, 'lab' | 'clusterDir'> {
   readonly name: string;
-  readonly quorumIp: string;
+  /** Null leaves the cluster without its setup. All members must then be latecomers. */
+  readonly quorumIp: string | null;
   readonly lab: Omit<LabOptions, 'stateDir' | 'signal'>;
   readonly members: readonly AgentSpec[];
   /** The names of members whose agents are started, but which join the cluster only when `join` is called. */
@@ -168,6 +169,7 @@ export class LabCluster {
 
   async #setUp(): Promise<void> {
     const { name, quorumIp } = this.prepared.plan;
+    if (quorumIp === null) return;
     const { body, etag } = await this.api.send<{ status: { setUpAt: string | null } }>('GET', '/cluster');
     if (body.status.setUpAt !== null) return;
     await this.api.run('PUT', '/cluster', {

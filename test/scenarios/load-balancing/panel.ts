@@ -6,6 +6,16 @@ import { ClientBrowser } from '../support/client-browser.js';
 import type { ScenarioCluster } from '../support/cluster.js';
 import { NODE_A, NODE_B, NODE_C, SPARE, virtualIp } from '../support/machines.js';
 import { eventually, expectEqual, PATIENCE_MS, type Measure } from '../../../lab/src/checks/expect.js';
+import {
+  addTestedNode,
+  beginService,
+  button,
+  dialog,
+  inDialog,
+  pick,
+  removeNode,
+  testNode,
+} from '../support/panel-steps.js';
 import type { Scenario } from '../support/scenario.js';
 import { countNames, steadyVisits } from '../support/traffic.js';
 
@@ -20,9 +30,6 @@ interface Stage {
   readonly measure: Measure;
 }
 
-const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
-const dialog = (page: Page): Locator => page.getByRole('dialog');
-const inDialog = (page: Page, name: string): Locator => dialog(page).getByRole('button', { name, exact: true });
 const endpoint = ({ ipv4 }: { ipv4: string }): string => `${ipv4}:${RESPONDER_PORT}`;
 const serverRow = (page: Page, member: { ipv4: string }): Locator =>
   page.getByRole('row').filter({ hasText: endpoint(member) });
@@ -39,35 +46,15 @@ const untilKernel = (cluster: ScenarioCluster, what: string, { ipv4 }: { ipv4: s
   );
 
 async function joinByPaste({ cluster, page, measure }: Stage): Promise<void> {
-  const key = await cluster.agent(SPARE).joinKey();
-  await page.goto('/panel/nodes');
-  await button(page, 'Add node').click();
-  await page.getByLabel('Node API key').fill(key);
-  await page.getByRole('heading', { name: /passed all pre-cluster tests|can be added, with warnings/ }).waitFor();
-  const warnings = page.getByLabel('Add it with these warnings');
-  if ((await warnings.count()) > 0) await warnings.check();
-  await page.getByLabel('Name in the cluster').fill(SPARE.name);
-  await button(page, `Add ‘${SPARE.name}’`).click();
-  await page.getByText('Node added successfully').waitFor({ timeout: PATIENCE_MS });
+  await testNode(cluster, page, SPARE);
+  await addTestedNode(page, SPARE);
   await button(page, `Open ${SPARE.name}`).click();
   await page.getByRole('heading', { name: SPARE.name, exact: true }).first().waitFor();
   measure('a node is added by pasting its key');
 }
 
-/** Selects a hidden input by clicking the element that covers it, once that element has stopped moving. */
-async function pick(page: Page, around: string, input: Locator): Promise<void> {
-  await page.locator(around, { has: input }).click();
-  await eventually('what was clicked to be chosen', PATIENCE_MS, () => input.isChecked());
-}
-
 async function addService({ cluster, page, measure }: Stage): Promise<void> {
-  await page.goto('/panel/services');
-  await button(page, 'Add service').first().click();
-  await page.getByRole('radio', { name: 'Custom port', exact: true }).check();
-  await page.getByRole('textbox', { name: /^Name/ }).fill(SERVICE);
-  await page.getByRole('spinbutton', { name: /^Port/ }).fill(String(RESPONDER_PORT));
-  await page.getByRole('combobox', { name: /^Virtual IP/ }).selectOption({ label: 'A new virtual IP' });
-  await page.getByRole('textbox', { name: /^New virtual IP/ }).fill(ADDRESS);
+  await beginService(page, SERVICE, ADDRESS, RESPONDER_PORT);
   await page.getByRole('button', { name: /^Scheduler and persistence/ }).click();
   await pick(page, '.pf-v6-c-card', page.getByRole('radio', { name: /^Round robin/ }));
   await page.getByText(/^3 of \d would pass now, checked from /).waitFor({ timeout: PATIENCE_MS });
@@ -169,14 +156,7 @@ async function removeAll({ cluster, page, measure }: Stage): Promise<void> {
   await page.keyboard.press('Enter');
   await page.getByRole('heading', { name: 'Load balancing', level: 1 }).waitFor();
   await cluster.untilTable('the service to leave the kernel', PATIENCE_MS, (table) => !table.includes(`${ADDRESS}:`));
-  await page.goto('/panel/nodes');
-  await page.getByRole('checkbox', { name: `Select ${SPARE.name}` }).check();
-  await button(page, 'With 1 selected node').click();
-  await page.getByRole('menuitem', { name: 'Delete…' }).click();
-  await dialog(page).getByLabel(`Type ${SPARE.name} to confirm`).fill(SPARE.name);
-  await page.keyboard.press('Enter');
-  const row = page.getByRole('row', { name: new RegExp(`^Select ${SPARE.name}`) });
-  await row.waitFor({ state: 'detached', timeout: PATIENCE_MS });
+  await removeNode(page, SPARE);
   measure('the service and the node are deleted after their names were typed');
 }
 

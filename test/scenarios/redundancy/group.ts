@@ -26,6 +26,8 @@ export const MEMBERS = [MAIL, WEB, STANDBY, WITNESS];
  */
 export const TOLERANCE_SECONDS = Number(process.env['DIRECTORATE_OUTAGE_TOLERANCE'] ?? 10);
 export const PATIENCE_MS = 90_000;
+/** What `Group.servers` returns for an identity that no machine serves. */
+export const NOBODY = ['nobody', 'nobody'];
 
 interface RoleView {
   readonly id: string;
@@ -79,9 +81,20 @@ export class Group {
     return group;
   }
 
+  /** Finds the group `office` that a scenario has created itself. */
+  static async find(cluster: RoleCluster, measure: Measure): Promise<Group> {
+    const found = await cluster.api.byName<{ id: string; name: string }>('/redundancy-groups', 'office');
+    expect(found !== null, 'there is no group office');
+    return new Group(cluster, `/redundancy-groups/${found.id}`, measure);
+  }
+
   async down(): Promise<void> {
+    await this.cluster.api.finish(await this.cluster.api.change('DELETE', this.path));
+    await this.untilRemoved();
+  }
+
+  async untilRemoved(): Promise<void> {
     const { cluster } = this;
-    await cluster.api.finish(await cluster.api.change('DELETE', this.path));
     for (const one of MEMBERS) {
       await eventually(`${one.name} to have no gate, alias, service or etcd`, PATIENCE_MS, async () => {
         const left = await cluster.run(one, 'sh', '-ec', 'nft list tables; ip -o addr; ss -Hltn');

@@ -13,12 +13,24 @@ import {
 } from '../../../lab/src/checks/expect.js';
 import type { Suite } from '../support/scenario.js';
 import { addressSwap } from './address-swap.js';
-import { type Group, groupScenario, MAIL, MEMBERS, STANDBY, TOLERANCE_SECONDS, until, watch, WEB } from './group.js';
+import {
+  type Group,
+  groupScenario,
+  MAIL,
+  MEMBERS,
+  NOBODY,
+  STANDBY,
+  TOLERANCE_SECONDS,
+  until,
+  watch,
+  WEB,
+} from './group.js';
+import { mxOneGuide } from './mx-one-guide.js';
 import { RoleCluster } from './role-cluster.js';
 import { standbyData } from './standby-data.js';
+import { staqwareGuide } from './staqware-guide.js';
 import { roleVirtualMac } from './role-virtual-mac.js';
 
-const NOBODY = ['nobody', 'nobody'];
 /** With preloading, the services run on both holder and standby, so only the gate keeps two machines from answering. */
 const PRELOADED = { isPreloaded: true };
 
@@ -184,26 +196,6 @@ const healedPartition = groupScenario(
   },
 );
 
-const timedDisable = groupScenario(
-  {
-    name: 'timed-disable',
-    about: 'nothing moves while redundancy is disabled, and it arms itself again',
-    settings: {},
-  },
-  async (group, cluster) => {
-    const endMs = performance.now() + 60_000;
-    await cluster.api.finish(
-      await cluster.api.call('POST', '/redundancy/disable', { minutes: 1, reason: 'new switch' }),
-    );
-    await group.moves('power cut, disabled for a minute', MAIL, STANDBY, async () => {
-      await cluster.powerOff(MAIL);
-      await sleep(Math.max(TOLERANCE_SECONDS * 1000, endMs - 15_000 - performance.now()));
-      expectEqual(await group.servers(MAIL), NOBODY, 'while it is disabled');
-    });
-    await cluster.powerOn(MAIL);
-  },
-);
-
 const flapping = groupScenario(
   {
     name: 'flapping',
@@ -238,7 +230,8 @@ export const redundancyGroups: Suite<RoleCluster> = {
     agentRestart,
     splitBrain,
     healedPartition,
-    timedDisable,
+    staqwareGuide,
+    mxOneGuide,
     flapping,
     roleVirtualMac,
     standbyData,

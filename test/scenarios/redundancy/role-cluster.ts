@@ -2,9 +2,11 @@ import { join } from 'node:path';
 import { LabCluster, prepareCluster, type PreparedCluster } from '../../../lab/src/cluster/cluster.js';
 import { resetNetwork } from '../../../lab/src/host/power.js';
 import { ownTapName } from '../../../lab/src/host/ip-batch.js';
-import type { MachineSpec } from '../../../lab/src/index.js';
+import { PATIENCE_MS } from '../../../lab/src/checks/expect.js';
+import { type MachineSpec, mustRun } from '../../../lab/src/index.js';
 import { describeAgent } from '../support/agent.js';
 import { makeCliArgv } from '../../shared/clients/cli.js';
+import { toShellArgv } from '../../shared/guides.js';
 import { planCluster, startOrTakeDown } from '../support/cluster-plan.js';
 import type { ClusterPlace } from '../support/cluster.js';
 import { OutOfTime } from '../../../lab/src/checks/failures.js';
@@ -92,6 +94,11 @@ export class RoleCluster extends LabCluster {
   /** The command that runs `directorate` on the client's machine, against the manager at this address. */
   cliArgv(address: string, token = this.#token): string[] {
     return makeCliArgv(this.place.projectDir, { address, token, caFile: this.stack.caFile });
+  }
+
+  /** Runs shell commands on the client's machine, where `directorate` is logged in. They must succeed. */
+  runLine(line: string): Promise<string> {
+    return mustRun(this.machine(CLIENT), toShellArgv(line, this.cliArgv(MANAGER.quorumIp)), { timeoutMs: PATIENCE_MS });
   }
 
   /** Cuts a member's cables at the switch, so that its links stay up and the machine notices nothing. */

@@ -4,6 +4,7 @@ import { cronJobs } from '../sites/cron/cron-suite.js';
 import { demonstrations } from '../demonstration/demonstration-suite.js';
 import { directorLoop } from '../load-balancing/failover/director-loop.js';
 import { directorPair } from '../load-balancing/failover/directors-suite.js';
+import { blankCluster } from '../load-balancing/interworx-guide.js';
 import { dnsSecondaries } from '../dns/dns-secondary.js';
 import { addressProviders } from '../load-balancing/providers/providers-suite.js';
 import { hostileHosting, hosting, hostingPanel } from '../suites/hosting-suite.js';
@@ -16,7 +17,7 @@ import { overlayNetwork } from '../nodes/overlay/overlay-suite.js';
 import { redundancyGroups } from '../redundancy/groups-suite.js';
 import { fiveVoters } from '../redundancy/majority-lost.js';
 import { smsPairs } from '../sms/sms-suite.js';
-import { smsLocations } from '../sms/sms-two-locations.js';
+import { smsLocations } from '../sms/ozeki-guide.js';
 import { tieBreakerCables } from '../redundancy/tie-breaker-cables.js';
 import { replicatedStore } from '../storage/replica/drbd-suite.js';
 import { storeFencing } from '../storage/replica/fencing-suite.js';
@@ -31,6 +32,7 @@ import { firewallMembers } from '../nodes/firewall/firewall-members.js';
 
 export const SUITES: readonly Suite<unknown>[] = [
   balancing,
+  blankCluster,
   directorPair,
   directorLoop,
   addressProviders,

@@ -38,7 +38,6 @@ export class GatewayPair {
     return pair;
   }
 
-  /** Sets the pair's mode, and waits until the address and the bind are on the gateways that the mode requires. */
   async setMode(mode: SmsPairMode): Promise<void> {
     const { api } = this.roles;
     await this.until('/sms/status', ({ gateways }: Schemas['SmsStatusView']) => gateways.map(({ state }) => state), [
@@ -47,6 +46,11 @@ export class GatewayPair {
     ]);
     const answer = await api.change('PATCH', this.#path, { spec: { mode } });
     if (answer.body['operation'] !== null) await api.finish(answer);
+    await this.untilInMode(mode);
+  }
+
+  /** Waits until the address and the bind are on the gateways that the mode requires. */
+  async untilInMode(mode: SmsPairMode): Promise<void> {
     const first = mode === 'secondary' ? B : A;
     await this.untilAddressOn(mode === 'primary' || mode === 'secondary' ? [first] : []);
     await this.traffic.untilBoundBy(first);

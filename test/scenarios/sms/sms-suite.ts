@@ -3,6 +3,7 @@ import { SMS, WRITER_ROLES } from '../support/covered.js';
 import { expectEqual, sleep } from '../../../lab/src/checks/expect.js';
 import type { Scenario, Suite } from '../support/scenario.js';
 import { A, ADDRESS, B, GatewayPair, heardKinds } from './gateway-pair.js';
+import { sendquickGuide } from './sendquick-guide.js';
 
 const pairModes: Scenario<GatewayPair> = {
   name: 'sms-pair-modes',
@@ -64,22 +65,12 @@ const drain: Scenario<GatewayPair> = {
 
 const failover: Scenario<GatewayPair> = {
   name: 'sms-failover',
-  about: "SIGKILL of a gateway, of the link's owner and of its node, in traffic",
+  about: "SIGKILL of a gateway and of the link's owner, in traffic",
   async run(pair, measure) {
-    const { roles, traffic } = pair;
+    const { traffic } = pair;
     await pair.setMode('primary');
     measure(`a gateway: ${(await traffic.during(B.ipv4, () => pair.signalGateway(B, 'SIGKILL'))).text}`);
     measure(`the owner: ${(await traffic.during(ADDRESS, () => pair.signalGateway(A, 'SIGKILL'))).text}`);
-    await pair.setMode('primary');
-    measure(`its node: ${(await traffic.during(ADDRESS, () => roles.powerOff(A))).text}`);
-    await pair.until(
-      '/alarms',
-      ({ items }: { items: { code: string }[] }) => items.some(({ code }) => code === 'sms-partner'),
-      true,
-    );
-    await roles.powerOn(A);
-    await pair.untilAddressOn([A]);
-    await traffic.untilBoundBy(A);
   },
 };
 
@@ -87,7 +78,7 @@ export const smsPairs: Suite<GatewayPair> = {
   name: 'sms-pair',
   file: 'test/scenarios/sms/sms-suite.ts',
   covers: [...SMS, ...WRITER_ROLES],
-  scenarios: [pairModes, drain, failover],
+  scenarios: [pairModes, drain, failover, sendquickGuide],
   up: (place) => GatewayPair.up(place),
   traces: async ({ roles }) =>
     `${JSON.stringify(await roles.api.get('/sms/status').catch(String))}\n${await roles.traces()}`,

@@ -14,6 +14,8 @@ export interface ClusterPlace extends ScenarioPlace {
   readonly only?: { readonly name: string; readonly members: readonly ScenarioMember[] };
   /** If true, no machine has an IPv6 address, and the guest's kernel cannot even open an IPv6 socket. */
   readonly isIpv4Only?: boolean;
+  /** If true, the manager and the agents run, but the scenario must set the cluster up and add the nodes. */
+  readonly isBlank?: boolean;
 }
 
 const KERNEL_WITHOUT_IPV6 = { kernel: 'guest', guestKernelArguments: ['ipv6.disable=1'] } as const;
@@ -48,6 +50,7 @@ export class ScenarioCluster extends LabCluster {
       managers: [keepUsable({ name: MANAGER.name, addresses: [MANAGER.ipv4, MANAGER.ipv6, MANAGER.quorumIp] })],
       members: members.map((member) => keepUsable(describeAgent(member, { ...place, machinesDir }))),
       latecomers: members.includes(SPARE) ? [SPARE.name] : [],
+      ...(place.isBlank === true && { quorumIp: null, latecomers: members.map(({ name }) => name) }),
       machinesDir,
     });
     const cluster = new ScenarioCluster(prepared, place);

@@ -36,7 +36,8 @@ const until = (what: string, isSo: () => boolean): Promise<unknown> =>
 export class SmsTraffic {
   readonly #lines: Line[] = [];
   readonly #made: string[] = [];
-  #bindsAlone = false;
+  /** Whether the link lets a gateway that is cut off bind, so that the provider may see two binds. */
+  bindsAlone = false;
   #provider: LabProcess | null = null;
 
   constructor(
@@ -46,8 +47,7 @@ export class SmsTraffic {
   ) {}
 
   /** Starts the provider, and gives these nodes a link to it. */
-  async start(nodeIds: readonly string[], bindsAlone = false): Promise<void> {
-    this.#bindsAlone = bindsAlone;
+  async start(nodeIds: readonly string[]): Promise<void> {
     this.#provider = await this.#spawn('sms-provider', [CLIENT.ipv4, String(PROVIDER_PORT), '50'], this.#lines);
     await until('the provider to listen', () => this.#lines.length > 0);
     await this.api.finish(await this.api.change('PATCH', '/sms/settings', { spec: { doubt: { normal: 'resend' } } }));
@@ -59,7 +59,7 @@ export class SmsTraffic {
       password: 'pw',
       window: 10,
     };
-    await this.#make('/sms/links', 'provider', { transport, nodeIds, bindsAlone });
+    await this.#make('/sms/links', 'provider', { transport, nodeIds });
     await this.#make('/sms/routes', 'all', { links: [{ link: 'provider' }] });
     await this.#make('/sms/accounts', 'shop', { password: PASSWORD });
   }
@@ -167,7 +167,7 @@ export class SmsTraffic {
 
   async #checkDoubles(arrived: readonly Line[]): Promise<number> {
     const late = this.#of('message').filter(({ bind }, place, all) => bind < (all[place - 1]?.bind ?? 0));
-    if (!this.#bindsAlone) expectEqual(late.length, 0, 'messages by a bind whose time was over');
+    if (!this.bindsAlone) expectEqual(late.length, 0, 'messages by a bind whose time was over');
     const doubled = arrived.map(({ text = '' }) => text).filter((text, place, all) => all.indexOf(text) !== place);
     for (const text of doubled) {
       const path = `/sms/messages?limit=200&text=${encodeURIComponent(text)}`;

@@ -1,7 +1,4 @@
-import { mustRun } from '../../../../lab/src/index.js';
-import { guideCommand, listCommands, replaceExamples, toShellArgv } from '../../../shared/guides.js';
-import { CLIENT, MANAGER } from '../../support/machines.js';
-import { PATIENCE_MS } from '../../../../lab/src/checks/expect.js';
+import { guideCommand, listCommands, replaceExamples } from '../../../shared/guides.js';
 import { ADDRESS, FIRST, SECOND, type StoreCluster } from './store-cluster.js';
 
 const PAGE = 'storage.md';
@@ -14,12 +11,9 @@ const EXAMPLES = {
   '10.0.0.6': ADDRESS,
 };
 
-const runLine = ({ roles }: StoreCluster, line: string): Promise<string> =>
-  mustRun(roles.machine(CLIENT), toShellArgv(line, roles.cliArgv(MANAGER.quorumIp)), { timeoutMs: PATIENCE_MS });
-
 /** Runs the command of the guide on replicated stores that begins with `directorate` and these words. */
 export const followGuide = (cluster: StoreCluster, words: string): Promise<string> =>
-  runLine(cluster, guideCommand(PAGE, `directorate ${words}`, EXAMPLES));
+  cluster.roles.runLine(guideCommand(PAGE, `directorate ${words}`, EXAMPLES));
 
 /** Like `followGuide`, but runs each distinct form of the command, including those in the deployment guide. */
 export async function followAllForms(cluster: StoreCluster, words: string): Promise<string> {
@@ -28,6 +22,6 @@ export async function followAllForms(cluster: StoreCluster, words: string): Prom
     .filter(({ command }) => command.startsWith(`directorate ${words}`))
     .map(({ command }) => replaceExamples(command, EXAMPLES));
   let output = '';
-  for (const line of new Set(lines)) output += await runLine(cluster, line);
+  for (const line of new Set(lines)) output += await cluster.roles.runLine(line);
   return output;
 }
