@@ -31,10 +31,7 @@ export const smsSettingsQuery = queryOptions({
 export const smsAccountsQuery = kindQuery<Schemas['SmsAccountView']>(kindOf('sms-account'));
 export const smsLinksQuery = kindQuery<Schemas['SmsLinkView']>(kindOf('sms-link'));
 export const smsRoutesQuery = kindQuery<Schemas['SmsRouteView']>(kindOf('sms-route'));
-export const smsKeywordsQuery = kindQuery<Schemas['SmsKeywordView']>(kindOf('sms-keyword'));
 export const smsGroupsQuery = kindQuery<Schemas['SmsGroupView']>(kindOf('sms-group'));
-export const smsPairsQuery = kindQuery<Schemas['SmsPairView']>(kindOf('sms-pair'));
-export const smsBlockListsQuery = kindQuery<Schemas['SmsBlockListItemView']>(kindOf('sms-block-list'));
 export const smsMessageQuery = (id: string) =>
   queryOptions({
     queryKey: ['sms', 'message', id],

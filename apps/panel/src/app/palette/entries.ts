@@ -8,8 +8,7 @@ import { PAGE_WORDS, TASK_VERBS } from '../../texts/en/search-words.js';
 import { texts } from '../../texts/index.js';
 import { endpointOf } from '../../ui/endpoint.js';
 import { useSections, type View } from '../navigation.js';
-import { useHostedEntries } from './hosted-entries.js';
-import type { Findable } from './rank.js';
+import type { PaletteEntry } from './rank.js';
 import { useSiteTabEntries } from './site-tab-entries.js';
 
 const t = texts.palette;
@@ -24,31 +23,25 @@ export type Asked =
       readonly server: Schemas['RealServerView'];
     };
 
-export interface PaletteEntry extends Findable {
-  readonly id: string;
-  readonly kind: keyof typeof t.kinds;
-  readonly detail: string;
-  /** Names the role that the user lacks for this action, or is null if the action is allowed. */
-  readonly needs?: string | null;
-  readonly run: () => void;
-}
-
-/** Returns everything that the palette can find: pages, objects and actions. */
-export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => void): PaletteEntry[] {
+/** Returns everything that the palette can find: pages, nodes, services, the other `objects`, and actions. */
+export function usePaletteEntries(
+  typed: string,
+  objects: readonly PaletteEntry[],
+  openDialog: (asked: Asked) => void,
+): PaletteEntry[] {
   const navigate = useNavigate();
   const rightTo = useRights();
   const logOut = useLogOut();
   const nodes = useQuery(nodesQuery).data?.items ?? [];
   const services = useQuery(servicesQuery).data?.items ?? [];
   const addresses = useQuery(addressesQuery).data?.items ?? [];
-  const hosted: PaletteEntry[] = useHostedEntries();
   const siteTabs: PaletteEntry[] = useSiteTabEntries(typed);
   const verbs = useReadOnly() ? '' : TASK_VERBS;
   const account: View = { to: '/account', text: texts.shell.account };
   const pages = [...useSections(), { text: account.text, views: [account] }].flatMap((section) =>
     section.views.map(({ to, text }): PaletteEntry => ({
       id: `page ${to}`,
-      kind: 'page',
+      label: t.kinds.page,
       title: text === section.text ? text : `${section.text} › ${text}`,
       words: `${t.kinds.page} ${PAGE_WORDS[to] ?? ''} ${verbs}`,
       detail: '',
@@ -60,7 +53,7 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
     const own = spec.addresses.map(({ address }) => address).join(' ');
     return {
       id: `node ${id}`,
-      kind: 'node',
+      label: t.kinds.node,
       title: name,
       detail: status.reason,
       words: [t.kinds.node, own, ...spec.roles, ...node.tags, status.state].join(' '),
@@ -69,7 +62,7 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
   });
   const balanced = services.map(({ id, name, key, tags, status }): PaletteEntry => ({
     id: `service ${id}`,
-    kind: 'service',
+    label: t.kinds.service,
     title: name,
     detail: `${key}: ${status.reason}`,
     words: [t.kinds.service, key, ...tags, status.state, 'why is scheduler drain servers'].join(' '),
@@ -77,7 +70,7 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
   }));
   const ips = addresses.map(({ id, spec, status }): PaletteEntry => ({
     id: `address ${id}`,
-    kind: 'address',
+    label: t.kinds.address,
     title: spec.address,
     words: `${t.kinds.address} vip ip`,
     detail: [spec.description, ...status.virtualServices.map(({ name }) => name)]
@@ -90,7 +83,7 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
     return [
       {
         id: `maintain ${node.id}`,
-        kind: 'action',
+        label: t.kinds.action,
         title: t.maintain(node.name),
         words: 'drain reboot',
         detail: '',
@@ -99,7 +92,7 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
       },
       {
         id: `remove ${node.id}`,
-        kind: 'action',
+        label: t.kinds.action,
         title: t.remove(node.name),
         words: 'remove leave',
         detail: '',
@@ -109,6 +102,16 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
     ];
   });
   const names = new Map(nodes.map(({ id, name }) => [id, name]));
+  const servers = services.flatMap(({ id, name, realServers }) =>
+    realServers.map((server): PaletteEntry => ({
+      id: `server ${server.id}`,
+      label: t.kinds.server,
+      title: endpointOf(server),
+      words: `${t.kinds.server} ${server.name}`,
+      detail: name,
+      run: () => void navigate({ to: '/services/$id', params: { id } }),
+    })),
+  );
   const drains = services.flatMap((service) => {
     const { needs } = rightTo(['services:write', 'services:drain'], { resource: 'virtual-service', id: service.id });
     return service.realServers
@@ -117,7 +120,7 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
         const node = names.get(server.spec.nodeId ?? '') ?? '';
         return {
           id: `drain ${server.id}`,
-          kind: 'action',
+          label: t.kinds.action,
           title: t.drain(service.name, endpointOf(server)),
           words: node,
           detail: node,
@@ -128,7 +131,7 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
   });
   const addNode: PaletteEntry = {
     id: 'page /nodes/add',
-    kind: 'action',
+    label: t.kinds.action,
     title: t.addNode,
     words: 'join key paste new server',
     detail: '',
@@ -137,7 +140,7 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
   };
   const addService: PaletteEntry = {
     id: 'page /services/new',
-    kind: 'action',
+    label: t.kinds.action,
     title: t.addService,
     words: 'virtual balance new create',
     detail: '',
@@ -146,7 +149,7 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
   };
   const addSite: PaletteEntry = {
     id: 'add site',
-    kind: 'action',
+    label: t.kinds.action,
     title: t.addSite,
     words: 'new create website domain install wordpress blog',
     detail: t.addSiteWith,
@@ -155,7 +158,7 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
   };
   const leave: PaletteEntry = {
     id: 'log out',
-    kind: 'action',
+    label: t.kinds.action,
     title: texts.shell.logOut,
     words: 'logout leave exit sign off',
     detail: '',
@@ -166,7 +169,8 @@ export function usePaletteEntries(typed: string, openDialog: (asked: Asked) => v
     ...machines,
     ...balanced,
     ...ips,
-    ...hosted,
+    ...objects,
+    ...servers,
     addNode,
     addService,
     addSite,

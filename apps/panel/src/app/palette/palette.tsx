@@ -2,8 +2,9 @@ import { Label, Modal, ModalBody, ModalHeader, TextInput } from '@patternfly/rea
 import { useEffect, useState, type KeyboardEvent, type ReactElement } from 'react';
 import { withPanelVerb } from '../../texts/en/search-words.js';
 import { texts } from '../../texts/index.js';
-import { usePaletteEntries, type Asked, type PaletteEntry } from './entries.js';
-import { rank } from './rank.js';
+import { usePaletteEntries, type Asked } from './entries.js';
+import { useObjectEntries } from './object-entries.js';
+import { type PaletteEntry, rank } from './rank.js';
 
 const t = texts.palette;
 const SHOWN = 12;
@@ -20,7 +21,8 @@ interface PaletteProps {
 export function Palette({ onClose, onAsk }: PaletteProps): ReactElement {
   const [typed, setTyped] = useState('');
   const [active, setActive] = useState(0);
-  const found = rank(usePaletteEntries(typed, onAsk), withPanelVerb(typed), SHOWN);
+  const { entries, isLoading } = useObjectEntries(typed);
+  const found = rank(usePaletteEntries(typed, entries, onAsk), withPanelVerb(typed), SHOWN);
   const present = Math.min(active, found.length - 1);
   useEffect(() => {
     // The braces matter: in Chrome `scrollIntoView` returns a promise, which React would call as the cleanup function.
@@ -75,13 +77,13 @@ export function Palette({ onClose, onAsk }: PaletteProps): ReactElement {
               onClick={() => choose(entry)}
             >
               <Label isCompact variant="outline">
-                {t.kinds[entry.kind]}
+                {entry.label}
               </Label>
               <strong>{entry.title}</strong> <span className="soft palette-detail">{entry.detail}</span>
             </li>
           ))}
         </ul>
-        <p role="status">{found.length === 0 && t.nothing}</p>
+        <p role="status">{found.length === 0 && (isLoading ? texts.common.loading : t.nothing)}</p>
       </ModalBody>
     </Modal>
   );

@@ -4,6 +4,16 @@ export interface Findable {
   readonly words: string;
 }
 
+export interface PaletteEntry extends Findable {
+  readonly id: string;
+  /** What the entry is, such as "Mailbox". */
+  readonly label: string;
+  readonly detail: string;
+  /** Names the role that the user lacks for this action, or is null if the action is allowed. */
+  readonly needs?: string | null;
+  readonly run: () => void;
+}
+
 /**
  * Scores an entry against the search words. A match at the start of the title scores highest. Returns null if a word is
  * missing.

@@ -24,7 +24,7 @@ export function useSiteTabEntries(typed: string) {
   if (sites?.length === 0)
     return tabs.map(({ tab, text, detail, words }) => ({
       id: `tab ${tab}`,
-      kind: 'site' as const,
+      label: texts.palette.kinds.site,
       title: detail,
       detail: texts.palette.needsSite,
       words: `${text} ${words}`,
@@ -40,7 +40,7 @@ export function useSiteTabEntries(typed: string) {
     .flatMap(({ id, title, names }) =>
       tabs.map(({ tab, text, detail, words }) => ({
         id: `tab ${tab} ${id}`,
-        kind: 'site' as const,
+        label: texts.palette.kinds.site,
         title: `${title} › ${text}`,
         detail,
         words: `${names} ${words}`,
