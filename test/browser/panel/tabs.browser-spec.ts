@@ -1,7 +1,5 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { Transactor } from '../../../apps/manager/src/platform/database/transactor.js';
-import { EventsService } from '../../../apps/manager/src/records/events/events.service.js';
 import { requireAccepted } from '../../e2e/harness/hosting-provider.js';
 import { originOf, PATIENCE_MS } from '../../shared/clients/browser.js';
 import { playCluster, type PlayedCluster } from '../harness/played-cluster.js';
@@ -15,14 +13,6 @@ const streams: Page[] = [];
 /** The list of policies does not poll, so it shows a new policy only after an event. */
 async function expectLive(name: string, pages: readonly Page[]): Promise<void> {
   await requireAccepted(played.admin.post('/policies', { name, spec: {} }));
-  const { app } = played.manager;
-  const event = {
-    type: 'node-changed',
-    severity: 'info',
-    subject: { type: 'node', id: name, name },
-    message: name,
-  } as const;
-  await app.get(Transactor, { strict: false }).run((tx) => app.get(EventsService, { strict: false }).record(tx, event));
   for (const tab of pages) await tab.getByRole('heading', { name, exact: true }).waitFor();
 }
 

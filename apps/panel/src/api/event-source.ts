@@ -12,7 +12,9 @@ const TYPES: Readonly<Record<Schemas['EventType'], true>> = {
   'virtual-ips-moved': true, 'redundancy-changed': true, 'role-switched': true,
 }; // prettier-ignore
 const SIGNS_OF_LIFE = ['ready', 'beat'] as const;
-const STREAM = '/api/v1/events/stream?beats=true&brief=true';
+const STREAM = '/api/v1/events/stream?beats=true&brief=true&configuration=true';
+/** `apply` can change many objects in a row, and each event makes every tab read its data again. */
+const CONFIGURATION_GATHER_MS = 1_000;
 const RETRY_MS = 3_000;
 /**
  * The manager sends a heartbeat every 5 seconds. After this much silence the connection counts as dead, even if it is
@@ -39,6 +41,7 @@ export interface StreamListener {
 export function subscribeToEvents({ onOpen, onAlive, onEvent, onLost }: StreamListener): () => void {
   let source: EventSource;
   let retry: number | undefined;
+  let gathering: number | undefined;
   let heardAt: number | null = null;
   let connectedAt = 0;
   const lose = (isDead: boolean): void => {
@@ -50,6 +53,12 @@ export function subscribeToEvents({ onOpen, onAlive, onEvent, onLost }: StreamLi
   };
   const markAlive = (): void => {
     heardAt = Date.now();
+  };
+  const gatherChange = (): void => {
+    gathering ??= window.setTimeout(() => {
+      gathering = undefined;
+      onEvent();
+    }, CONFIGURATION_GATHER_MS);
   };
   const connect = (): void => {
     connectedAt = Date.now();
@@ -68,7 +77,8 @@ export function subscribeToEvents({ onOpen, onAlive, onEvent, onLost }: StreamLi
     for (const type of Object.keys(TYPES)) {
       source.addEventListener(type, () => {
         markAlive();
-        onEvent();
+        if (type.startsWith('configuration-')) gatherChange();
+        else onEvent();
       });
     }
   };
@@ -86,6 +96,7 @@ export function subscribeToEvents({ onOpen, onAlive, onEvent, onLost }: StreamLi
     window.removeEventListener('offline', giveUp);
     window.clearInterval(silenceTimer);
     window.clearTimeout(retry);
+    window.clearTimeout(gathering);
     source.close();
   };
 }
