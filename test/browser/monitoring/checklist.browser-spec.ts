@@ -196,6 +196,19 @@ describe('the hosting checklist', () => {
     expect(await page.getByText('Hosting checklist').count()).toBe(0);
   });
 
+  it('does not return during an outage, in a browser that has not seen it finished', async () => {
+    await page.route('**/api/v1/stores?*', async (route) => {
+      const { items, ...rest } = (await (await route.fetch()).json()) as { items: { status: object }[] };
+      const failed = items.map((store) => ({ ...store, status: { ...store.status, state: 'failed' } }));
+      await route.fulfill({ json: { ...rest, items: failed } });
+    });
+    await page.evaluate(`localStorage.removeItem('directorate-checklist-hidden')`);
+    await page.reload();
+    await expect.poll(() => page.evaluate(`localStorage.getItem('directorate-checklist-hidden')`)).toBe('true');
+    expect(await page.getByText('Hosting checklist').count()).toBe(0);
+    await page.unrouteAll({ behavior: 'ignoreErrors' });
+  });
+
   it('asks for no CA while a site has a valid certificate', async () => {
     await openMenu(page, 'Settings', 'HTTPS');
     await button('Delete pebble').click();

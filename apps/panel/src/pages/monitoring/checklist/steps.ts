@@ -67,16 +67,16 @@ function judgePackages(facts: HostingFacts): Verdict {
   return silent === undefined ? DONE : { state: 'waiting', reason: t.noReport(silent.name) };
 }
 
+const hasBackup = ({ status: { backup } }: Schemas['SiteView']): boolean =>
+  backup.files.backedUpAt !== null && backup.databases?.backedUpAt !== null;
+
 function judgeBackups({ destination: { isEnabled, coverage }, sites }: HostingFacts): Verdict {
   const ofSites = coverage.filter(({ kind }) => kind !== 'manager');
   // A node can have a destination of its own.
   if (!isEnabled && ofSites.every(({ place }) => place === null)) return OPEN;
   const gap = coverage.find(({ state }) => state === 'failed') ?? ofSites.find(({ state }) => state === 'off');
   if (gap !== undefined) return judgeUnfinished({ state: gap.state, reason: gap.detail });
-  const hasBackup = sites.some(
-    ({ status: { backup } }) => backup.files.backedUpAt !== null && backup.databases?.backedUpAt !== null,
-  );
-  return hasBackup ? DONE : { state: 'waiting', reason: t.noBackup };
+  return sites.some(hasBackup) ? DONE : { state: 'waiting', reason: t.noBackup };
 }
 
 /** Lists the steps to a first site with HTTPS and backups, in their order. */
@@ -107,6 +107,12 @@ export function judgeSteps(facts: HostingFacts, nowMs: number): Step[] {
     { id: 'mail', isOptional: true, ...judgeAny(facts.mailServices) },
   ];
 }
+
+/** Whether all steps have once been done. A certificate and a backup prove that, and an outage changes neither. */
+export const wasFinished = ({ sites, destination }: HostingFacts): boolean =>
+  sites.some(({ status }) => status.certificate !== null) &&
+  sites.some(hasBackup) &&
+  (destination.kitDownloadedAt !== null || !destination.isEnabled);
 
 /** Counts the required steps, and finds the first of them that is not done. */
 export function summarizeSteps(steps: readonly Step[]): { readonly progress: string; readonly next: Step | undefined } {
