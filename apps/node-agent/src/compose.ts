@@ -81,7 +81,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
   });
   const sites = await sitesFeature(context, storage.exports);
   const pageCache = pageCacheFeature(context, storage.exports.states, sites.exports);
-  const siteLogs = siteLogsFeature(context);
+  const siteLogs = siteLogsFeature(context, sites.exports.documentRoots);
   const shell = shellFeature(context, sites.exports, storage.exports);
   const files = filesFeature(context, sites.exports);
   const siteImports = siteImportsFeature(context, databases.exports.transfers, mail.exports);

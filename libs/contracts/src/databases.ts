@@ -108,7 +108,15 @@ export const databaseServer = z.object({
 });
 
 /** Where an app server forwards the Unix socket of a database service. */
-export const databaseSocket = z.object({ serviceId: id, host: databaseHost, port: port.min(1) });
+export const databaseSocket = z.object({
+  serviceId: id,
+  host: databaseHost,
+  port: port.min(1),
+  /** Whether the app server tests the connection. An external server might block it for connecting without a login. */
+  isProbed: z.boolean().optional(),
+});
+
+export const observedDatabaseSocket = z.object({ serviceId: id, isReachable: z.boolean() });
 
 export const observedDatabaseServer = z.object({
   id,

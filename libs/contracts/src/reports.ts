@@ -3,7 +3,7 @@ import { z } from 'zod';
 import { installedPackage } from './packages.js';
 import { commandOutcome } from './commands.js';
 import { cronRunReport } from './cron.js';
-import { observedDatabaseServer } from './databases.js';
+import { observedDatabaseServer, observedDatabaseSocket } from './databases.js';
 import { kernelSettings, syncDaemon } from './director-settings.js';
 import { observedFailover } from './failover.js';
 import { observedFirewall } from './firewall.js';
@@ -268,6 +268,8 @@ export const machineReport = z.object({
   copies: z.array(observedCopy).max(64).optional(),
   /** Sent only while the document has the section of the same name. */
   databaseServers: z.array(observedDatabaseServer).max(64).optional(),
+  /** Whether this app server can connect to the database services on other nodes. Since 0.5. */
+  databaseSockets: z.array(observedDatabaseSocket).max(64).optional(),
   /** Sent only while the document has the section of the same name. */
   recoveries: z.array(observedRecovery).max(128).optional(),
   sites: z.array(observedSite).max(10_000).optional(),

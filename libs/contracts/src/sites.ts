@@ -102,6 +102,10 @@ export const sitesSection = z.object({
   purgePeers: z.array(purgePeer).max(PURGE_PEERS_MAX).optional(),
 });
 
+/** `closed`: nginx may not enter the document root. `unreadable-index`: it may not read the index file there. */
+export const ROOT_FAULTS = ['missing', 'closed', 'unreadable-index'] as const;
+export type RootFault = (typeof ROOT_FAULTS)[number];
+
 export const observedSite = z.object({
   id,
   state: z.enum(['serving', 'suspended', 'paused', 'failed']),
@@ -109,6 +113,8 @@ export const observedSite = z.object({
   since: instant,
   /** What the admin must fix, although it does not keep the node from serving the site. */
   warning: line(300).optional(),
+  /** Why visitors get an error instead of the home page, although the node serves the site. Since 0.5. */
+  rootFault: z.enum(ROOT_FAULTS).optional(),
 });
 
 export type ServedSite = z.infer<typeof servedSite>;

@@ -1,10 +1,10 @@
-import type { CommandPayload } from '#libs/contracts';
+import type { CommandPayload, MachineReport } from '#libs/contracts';
 import { SITES_FOLDER } from '#libs/sites';
 import type { CommandContext } from '../commands/command-handlers.js';
 import type { FeatureContext } from '../context.js';
 import type { Feature } from '../feature.js';
 import { type Needs, neededIf } from '../machine/missing-packages.js';
-import { composeDatabases, type Databases, type DatabasesDependencies } from './compose-databases.js';
+import { composeDatabases, type DatabasesDependencies } from './compose-databases.js';
 import { SiteDumps } from './transfers/site-dumps.js';
 import { removeLeftoverDumps } from './transfers/temporary-dumps.js';
 
@@ -70,8 +70,10 @@ export function databasesFeature(context: FeatureContext, { backups }: Databases
     packageSets: { database: () => DATABASE_NEEDS, 'database-pair': () => PAIR },
     // Version 10.11.18 also enables the socket, which starts the service for anyone who connects to port 3306.
     unwantedUnits: { 'mariadb-server': ['mariadb.service', 'mariadb.socket'] },
-    report: ({ document: reported }): ReturnType<Databases['report']> =>
-      reported?.sections?.databaseServers === undefined ? {} : databases.report(),
+    report: ({ document: reported }): Pick<MachineReport, 'databaseServers' | 'databaseSockets'> => ({
+      ...(reported?.sections?.databaseServers === undefined ? {} : databases.report()),
+      ...part.probes.report(),
+    }),
     exports: databases,
   } satisfies Feature;
 }

@@ -10,6 +10,7 @@ import { DatabaseSockets, type SocketsContext } from './database-sockets.js';
 import { ConnectionRate } from './fairness/connection-rate.js';
 import { describeMissingPackages, HostedService, type ServiceContext } from './hosted-service.js';
 import type { PairedServer, PairMember } from './pair/pair-member.js';
+import { ServiceProbes } from './service-probes.js';
 import type { EffectSink } from '../machine-state/pending-effects.js';
 
 export type DatabasesContext = ServiceContext & SocketsContext & { readonly effects?: EffectSink };
@@ -38,6 +39,7 @@ export class DatabasesPart implements MachinePart {
     deactivate: async ({ id }) => this.services.get(id)?.member.endTerm(),
     forget: async ({ id }) => this.services.get(id)?.member.deactivate(),
   };
+  readonly probes: ServiceProbes;
   private readonly sockets: DatabaseSockets;
   private readonly rate: ConnectionRate;
   private readonly services = new Map<string, HostedService>();
@@ -46,6 +48,7 @@ export class DatabasesPart implements MachinePart {
 
   constructor(private readonly context: DatabasesContext) {
     this.sockets = new DatabaseSockets(context);
+    this.probes = new ServiceProbes(context.clock);
     this.rate = new ConnectionRate(context.commands, new StateDirectory(context.config.stateDir), context.clock);
   }
 
@@ -77,6 +80,7 @@ export class DatabasesPart implements MachinePart {
     let isApplied = false;
     const applied = Promise.all(changed.map((service) => service.refresh())).then(() => (isApplied = true));
     const socketFailures = await this.sockets.reconcile(document?.sections?.databaseSockets ?? []);
+    this.probes.probeInBackground(document?.sections?.databaseSockets ?? []);
     socketFailures.push(...(await this.rate.reconcile(document?.sections ?? {})));
     if (changed.length > 0) {
       const waited = new AbortController();

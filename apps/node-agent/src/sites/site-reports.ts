@@ -24,7 +24,7 @@ export class SiteReports {
     failing: (site: ServedSite) => string | null,
     now: Date,
     listHash?: string,
-    findWarning?: (site: ServedSite) => string | undefined,
+    findRemarks?: (site: ServedSite) => Pick<ObservedSite, 'warning' | 'rootFault'>,
   ): void {
     const next = new Map<string, ObservedSite>();
     for (const site of served) {
@@ -34,12 +34,25 @@ export class SiteReports {
       const detail = oneLine(fault ?? DETAILS[calm], 300);
       const former = this.known.get(site.id);
       const since = former?.state === state ? former.since : now.toISOString();
-      const found = findWarning?.(site);
+      const { warning: found, rootFault } = findRemarks?.(site) ?? {};
       const warning = found === undefined ? undefined : oneLine(found, 300);
-      const isSame = former?.state === state && former.detail === detail && former.warning === warning;
+      const isSame =
+        former?.state === state &&
+        former.detail === detail &&
+        former.warning === warning &&
+        former.rootFault === rootFault;
       next.set(
         site.id,
-        isSame ? former : { id: site.id, state, detail, since, ...(warning === undefined ? {} : { warning }) },
+        isSame
+          ? former
+          : {
+              id: site.id,
+              state,
+              detail,
+              since,
+              ...(warning === undefined ? {} : { warning }),
+              ...(rootFault && { rootFault }),
+            },
       );
     }
     this.known = next;
@@ -47,7 +60,9 @@ export class SiteReports {
     const limit = listHash === undefined ? ALL_ARE_LISTED_WITHOUT_HASH : ALL_ARE_LISTED;
     this.listHash = listHash;
     this.listed =
-      all.length <= limit ? all : all.filter(({ state, warning }) => state !== 'serving' || warning !== undefined);
+      all.length <= limit
+        ? all
+        : all.filter(({ state, warning, rootFault }) => state !== 'serving' || (warning ?? rootFault) !== undefined);
   }
 
   /** `problems` says why sites do not have the states of this revision, by their ids. */

@@ -56,6 +56,7 @@ export async function sitesFeature(context: FeatureContext, storage: Pick<Storag
       cgroupFilesOf: (user: string) => part.cgroupFilesOf(user),
       inSandbox: (user: string, command: CommandLine) => part.sandboxes.wrap(user, command),
       onSessionFiles: (siteId: string, hasFiles: boolean) => part.sandboxes.noteSessionFiles(siteId, hasFiles),
+      documentRoots: part.roots,
       places: part.sandboxes.places,
       nginx: { directories: [NGINX_TEMPORARY_FILES, WEB_CACHE_DIRECTORY], listNginxPids: () => part.listNginxPids() },
       hasSandboxes: () => part.sandboxes.isAvailable,

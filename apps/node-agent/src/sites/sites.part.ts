@@ -20,6 +20,7 @@ import { servesCachedPages } from '../shared/site-states.js';
 import { StateDirectory } from '../shared/state-directory.js';
 import type { StoreStates } from '../storage/store-states.js';
 import { CertificateFiles } from '../https/certificate-files.js';
+import { DocumentRoots } from './document-roots.js';
 import { freePorts } from './free-ports.js';
 import { HealthFile } from './health-file.js';
 import { ApacheSecrets } from './htaccess/apache-secrets.js';
@@ -85,7 +86,8 @@ const LACK_OF_NGINX = 'nginx is not installed: apt install nginx-light';
 interface LastCheck {
   readonly sites: SitesSection;
   readonly storageText: string;
-  readonly htaccessRevision: number;
+  /** Grows whenever a check in the background has found something new about a site. */
+  readonly findingsRevision: number;
   readonly atMs: number;
   readonly failures: readonly Failure[];
 }
@@ -98,6 +100,7 @@ export class SitesPart implements MachinePart {
   readonly id = 'sites';
   readonly name = 'sites';
   readonly sandboxes: Sandboxes;
+  readonly roots: DocumentRoots;
   private readonly certificates: CertificateFiles;
   private readonly passwords: PasswordFiles;
   private readonly health: HealthFile;
@@ -140,6 +143,7 @@ export class SitesPart implements MachinePart {
     this.limits = new ResourceLimits(cgroups, port, phpLogDirectoryOf(places), clock);
     this.sandboxes = new Sandboxes({ ...options, cgroupFilesOf: (user) => this.cgroupFilesOf(user) });
     this.htaccess = new HtaccessReports(port, places);
+    this.roots = new DocumentRoots(port, places, clock);
     this.endings = new ProcessEndings(port, new StateDirectory(places.state), clock);
     this.apacheSecrets = new ApacheSecrets(port, places, options.ownCertificate);
     this.mail = new OutgoingMail(servers, port, places, clock);
@@ -212,7 +216,8 @@ export class SitesPart implements MachinePart {
     if (document === null || sites === undefined) return this.leave();
     const result = await this.reconcileSites(document, sites);
     if (this.unreached !== null) this.reports.observeStates(document.revision, this.unreached);
-    return result;
+    this.roots.checkInBackground();
+    return { ...result, warnings: this.roots.listWarnings() };
   }
 
   private async reconcileSites(document: MachineState, sites: SitesSection): Promise<PartResult> {
@@ -222,12 +227,12 @@ export class SitesPart implements MachinePart {
     await this.sandboxes.refresh();
     const storage = this.troubles.observe(sites);
     const storageText = [describeTroubles(storage.troubles), ...storage.awaited, storage.wantsVisitors].join(' ');
-    const htaccessRevision = this.htaccess.revision;
+    const findingsRevision = this.htaccess.revision + this.roots.revision;
     const aim = `${document.epoch} ${document.revision} ${storageText}`;
     const { last } = this;
     const patienceMs = last?.failures.length === 0 && !this.wasServerMissing ? CHECK_MS : RETRY_MS;
     const isSame =
-      last?.sites === sites && last.storageText === storageText && last.htaccessRevision === htaccessRevision;
+      last?.sites === sites && last.storageText === storageText && last.findingsRevision === findingsRevision;
     if (isSame && clock.monotonicMs() - last.atMs < patienceMs) {
       this.htaccess.collectWarningsInBackground();
       const ended = await servers.watch();
@@ -242,7 +247,7 @@ export class SitesPart implements MachinePart {
       this.reports.observe(sites.served, () => messageOf(error), clock.now(), this.listHash);
       return [{ subject: 'sites', message: messageOf(error) }];
     });
-    this.last = { sites, storageText, htaccessRevision, atMs: clock.monotonicMs(), failures };
+    this.last = { sites, storageText, findingsRevision, atMs: clock.monotonicMs(), failures };
     this.htaccess.collectWarningsInBackground();
     return { aim, steps, failures };
   }
@@ -290,6 +295,7 @@ export class SitesPart implements MachinePart {
     await this.passwords.sync(served, group);
     const readable = reachable.filter(({ id, state }) => state === 'active' && !faults.has(id));
     this.htaccess.setSites(readable);
+    await this.roots.setSites(readable);
     if (served.some(({ usesApache }) => usesApache === true)) await this.apacheSecrets.prepare();
     const limitFaults = await this.limits.apply(served);
     const endFormerProcesses = await this.endings.begin(served);
@@ -352,13 +358,10 @@ export class SitesPart implements MachinePart {
     const ofSites = new Map([...limitFaults, ...web.doubles, ...certificateFaults, ...writing, ...faults]);
     const problems = { serving, troubles, programs, faults: ofSites };
     const explain = (site: ServedSite): string | null => explainSiteFailure(site, problems);
-    this.reports.observe(
-      served,
-      explain,
-      clock.now(),
-      this.listHash,
-      (site) => this.outside.findWarning(site) ?? this.htaccess.findWarning(site),
-    );
+    this.reports.observe(served, explain, clock.now(), this.listHash, (site) => ({
+      warning: this.outside.findWarning(site) ?? this.htaccess.findWarning(site),
+      rootFault: this.roots.findFault(site),
+    }));
     return [
       ...serving.failures,
       ...mailFailures,
@@ -411,6 +414,7 @@ export class SitesPart implements MachinePart {
     const steps: string[] = ['stop nginx and PHP-FPM'];
     try {
       this.htaccess.setSites([]);
+      await this.roots.setSites([]);
       await servers.remove();
       await this.options.waitingRoom.keep([]);
       await this.endWriters([], [...this.made().values()]);

@@ -13,6 +13,7 @@ import { closeExternalCopy, makeExternalDirectory } from '../storage/external-di
 import { readMounts } from '../storage/linux-mounts.js';
 import { hasSystemd } from '../systemd/system-state.js';
 import { findAlteredDirectories, findOpenCopies } from './directory-checks.js';
+import { type DocumentRoot, findRootFault } from './document-root.js';
 import { readHtaccessFiles } from './htaccess-files.js';
 import { portHolders } from './port-holders.js';
 import { findProcessGeneration } from './process-generation.js';
@@ -263,6 +264,10 @@ export class LinuxSites implements SitePort {
 
   readHtaccessFiles(uid: number, root: string): ReturnType<SitePort['readHtaccessFiles']> {
     return readHtaccessFiles(this.commands, uid, root);
+  }
+
+  findRootFault(root: DocumentRoot): ReturnType<SitePort['findRootFault']> {
+    return findRootFault(this.commands, root);
   }
 
   async listLongCachingMounts(): Promise<ReadonlySet<string>> {

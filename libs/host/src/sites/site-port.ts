@@ -1,4 +1,6 @@
+import type { RootFault } from '#libs/contracts';
 import type { SandboxPort } from '../sandbox/linux-sandboxes.js';
+import type { DocumentRoot } from './document-root.js';
 import type { FoundHtaccessFiles } from './htaccess-files.js';
 import type { CgroupPort } from './site-cgroups.js';
 
@@ -124,6 +126,8 @@ export interface SitePort {
   readLog(path: string, fromByte: number | null): Promise<{ readonly text: string; readonly size: number }>;
   /** Reads the `.htaccess` files below a site's document root, as the site's user and with a timeout. */
   readHtaccessFiles(uid: number, root: string): Promise<FoundHtaccessFiles>;
+  /** Returns why nginx cannot read a site's home page, or null. It asks as the site's user, and with a timeout. */
+  findRootFault(root: DocumentRoot): Promise<RootFault | null>;
   /** Lists the NFS mounts that can take more than a few seconds to show that another node has changed a file. */
   listLongCachingMounts(): Promise<ReadonlySet<string>>;
   /** The sites' control groups below a parent with this name. */

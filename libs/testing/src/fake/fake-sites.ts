@@ -182,6 +182,10 @@ export class FakeSites implements SitePort {
     return Promise.resolve({ files: [], isComplete: true });
   }
 
+  findRootFault(): ReturnType<SitePort['findRootFault']> {
+    return Promise.resolve(null);
+  }
+
   makeUnlistedFolder(): Promise<void> {
     return Promise.resolve();
   }

@@ -8,7 +8,7 @@ import {
   type SiteTrafficAnswer,
 } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { type LogEntry, parseAccessLine, parseErrorLine } from '#libs/sites';
+import { type AccessEntry, type LogEntry, parseAccessLine, parseErrorLine } from '#libs/sites';
 import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { StateDirectory } from '../../shared/state-directory.js';
@@ -22,6 +22,7 @@ export interface SiteLogsOptions {
   readonly directory: string;
   /** Undefined while this node serves no sites. */
   readonly sites: () => readonly ServedSite[] | undefined;
+  readonly onRequests?: (site: ServedSite, requests: readonly AccessEntry[]) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -109,6 +110,7 @@ export class SiteLogs {
       const requests = lines.flatMap((line) => parseAccessLine(line) ?? []);
       for (const [site, own] of groupBySite(requests, ({ user }) => byUser.get(user))) {
         this.traffic.add(site.id, own);
+        this.options.onRequests?.(site, own);
         await this.tolerate(this.files.append(site.user, 'access', own));
       }
     });
