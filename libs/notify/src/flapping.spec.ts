@@ -90,7 +90,12 @@ describe('a flapping alarm', () => {
 
   it('is reported once if each repetition is over before the notifier sees it', () => {
     const blips = HOUR.map(([from]): Outage => [from, from]);
-    expect(mailsOf(blips)).toEqual(['0 Resolved: down', '2 Resolved: down', '4 Flapping: down', '68 Resolved: down']);
+    expect(mailsOf(blips)).toEqual([
+      '0 For less than a second: down',
+      '2 For less than a second: down',
+      '4 Flapping: down',
+      '68 Resolved: down',
+    ]);
   });
 
   it('is silent while muted', () => {

@@ -34,6 +34,7 @@ describe('the notifications for an alarm', () => {
     ['has grown worse', { notified: ago(1, { severity: 'warning' }), isAcknowledged: true }, ['raised']],
     ['was sent before the clock went back', { notified: ago(-600, { isEscalated: true }) }, ['repeated']],
     ['came and went between two looks', { clearedAt: NOW }, ['raised', 'cleared']],
+    ['began while notifications were off', { clearedAt: NOW, notified: ago(1, { isUnsent: true }) }, ['unheard']],
     ['came and went in maintenance', { clearedAt: NOW, isInMaintenance: true }, ['unheard']],
     ['was notified, and ends in maintenance', { clearedAt: NOW, isInMaintenance: true, notified: ago(1) }, ['cleared']],
   ])('that %s', (_name, alarm, kinds) => {

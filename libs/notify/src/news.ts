@@ -18,6 +18,8 @@ export interface NotificationState {
   readonly isEscalated: boolean;
   /** People know that the alarm is flapping, and are not notified of each change. */
   readonly isFlapping?: boolean;
+  /** The alarm was raised while notifications were off, and no reminder has been sent since. */
+  readonly isUnsent?: boolean;
 }
 
 export interface WatchedAlarm {
@@ -75,6 +77,7 @@ function kindsOf(alarm: WatchedAlarm, policy: Policy, now: Date): News['kind'][]
   const { notified, severity } = alarm;
   const isWanted = shouldNotify(alarm, policy, now);
   if (alarm.clearedAt !== null) {
+    if (notified?.isUnsent === true) return ['unheard'];
     // Anyone who was notified of an alarm is also notified when it clears, even while alarms are muted.
     if (notified !== null && isSevereEnough(notified.severity, policy)) return ['cleared'];
     return isWanted ? ['raised', 'cleared'] : ['unheard'];

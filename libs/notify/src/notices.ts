@@ -124,5 +124,6 @@ function lineOf(news: News, now: Date): Line {
   if (kind === 'repeated' || kind === 'escalated')
     return { type, at, message: `Not acknowledged for ${lasted}: ${message}`, hint };
   const isPast = clearedAt !== null && notified.isFlapping !== true;
-  return { type, at: raisedAt, message, isPast, hint: isPast ? undefined : hint };
+  const headline = isPast ? `For ${lasted}: ${message}` : message;
+  return { type, at: raisedAt, message, headline, isPast, hint: isPast ? undefined : hint };
 }

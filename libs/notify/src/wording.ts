@@ -24,7 +24,9 @@ export interface Wording {
 export function wordingOf(cluster: string, events: readonly Line[], link?: string): Wording {
   const raised = events.filter(({ type }) => type === 'alarm-raised');
   const active = raised.filter(({ isPast }) => isPast !== true);
-  const [first, ...others] = active.length > 0 ? active : events.filter(({ type }) => type === 'alarm-cleared');
+  const cleared = events.filter(({ type }) => type === 'alarm-cleared');
+  // "Resolved" would puzzle a reader who has not heard of the alarm yet.
+  const [first, ...others] = [active, raised, cleared].find(({ length }) => length > 0) ?? [];
   const more = others.length > 0 ? ` (and ${others.length} more)` : '';
   const paragraphs = events.map(({ at, message, hint = '' }) => {
     const line = `${at.toISOString().slice(0, 19).replace('T', ' ')} UTC  ${message}`;

@@ -89,7 +89,8 @@ export class ObservationRepository {
             firewall_mark::text AS "firewallMark", addresses, ports,
             coalesce((SELECT array_agg(node_id::text) FROM address
               WHERE address.address = virtual_service.address AND node_id IS NOT NULL), director_ids::text[]) AS "directorIds",
-            ${IS_BALANCING_STOPPED} AS "isStopped"
+            ${IS_BALANCING_STOPPED} AS "isStopped",
+            CASE WHEN array_to_string(tags, ' ') ~ '(^| )for:' THEN created_at END AS "providedAt"
           FROM virtual_service WHERE id IN (${services}) ORDER BY id) s) AS services,
         (SELECT json_agg(a) FROM (
           SELECT address, prefix_length AS "prefixLength", preferred_director_id AS "preferredDirectorId"
@@ -122,12 +123,13 @@ interface ServiceRow extends NameColumns {
   readonly name: string;
   readonly isEnabled: boolean;
   readonly isStopped: boolean;
+  readonly providedAt: string | null;
   readonly directorIds: readonly string[] | null;
 }
 
 function toWatched(service: ServiceRow): WatchedService {
-  const { id, name, isEnabled, isStopped, directorIds } = service;
-  return { id, name, isEnabled, isStopped, directorIds, ...namedService(service) };
+  const { id, name, isEnabled, isStopped, providedAt, directorIds } = service;
+  return { id, name, isEnabled, isStopped, providedAt, directorIds, ...namedService(service) };
 }
 
 interface WatchedClusterRow {
@@ -184,4 +186,6 @@ export interface WatchedService extends BalancedService {
   readonly isEnabled: boolean;
   /** True while all balancing is stopped. */
   readonly isStopped: boolean;
+  /** When a feature such as DNS created it together with its servers. Null for a service of the admin. */
+  readonly providedAt: string | null;
 }

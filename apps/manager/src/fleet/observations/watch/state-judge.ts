@@ -6,6 +6,7 @@ import { MachineRepository } from '../../machines/machine.repository.js';
 import { CurrentObservations } from '../current-observations.js';
 import type { Condition } from '../machine-condition.js';
 import type { VirtualServiceStatus } from '../observed-status.js';
+import { APPLY_PATIENCE_MS } from '../patience.js';
 import { SETTLING_MS } from './settling.js';
 import type { TrackedType } from './since-tracker.js';
 
@@ -54,10 +55,14 @@ export class StateJudge {
     });
   }
 
-  /** The value is null for a service whose change is still being applied. */
+  /** The value is null for a service whose change is still being applied, or whose servers are still starting. */
   async services(): Promise<ReadonlyMap<string, Judged | null>> {
     const services = await this.current.everyService();
-    return new Map(services.map((one) => [one.service.id, one.status.applying === null ? judgeService(one) : null]));
+    const newSinceMs = this.clock.now().getTime() - APPLY_PATIENCE_MS;
+    // The directors check a new service's servers before the nodes have started them.
+    const isSettled = ({ service: { providedAt }, status }: (typeof services)[number]): boolean =>
+      status.applying === null && (status.state === 'up' || providedAt === null || Date.parse(providedAt) < newSinceMs);
+    return new Map(services.map((one) => [one.service.id, isSettled(one) ? judgeService(one) : null]));
   }
 }
 

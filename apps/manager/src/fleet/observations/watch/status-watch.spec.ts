@@ -9,7 +9,7 @@ import { StatusWatch } from './status-watch.js';
 
 /** Runs the watch on one virtual service and records what the watch reports. A test can make database writes fail. */
 class Rig {
-  service = { id: 'S', name: 'web', isEnabled: true };
+  service = { id: 'S', name: 'web', isEnabled: true, providedAt: null };
   state: ObservedState = 'up';
   reason = 'because';
   lasting: string | undefined;
