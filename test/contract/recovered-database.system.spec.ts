@@ -60,7 +60,7 @@ it.each([
   const tx = source.manager;
   await tx.query('UPDATE cluster SET is_rehearsal = $1', [isRehearsal]);
   expect((await readParts(tx, [], [])).map(({ name }) => name).sort()).toEqual(parts);
-  const { storage } = await readHostingConditions(tx, [], new Date(), await readLeftOutIds(tx));
+  const { storage } = await readHostingConditions(tx, [], new Date(), await readLeftOutIds(tx), []);
   expect(storage).toHaveLength(storeCount);
 });
 

@@ -7187,12 +7187,15 @@ export interface components {
         BackupFreshness: {
             /**
              * Format: date-time
-             * @description When the last scheduled backup was made. Null if there has been none.
+             * @description When the last backup was made, on the manager's host or at the cluster's destination. Null if never.
              */
             lastAt: string | null;
-            /** Format: int64 */
+            /**
+             * Format: int64
+             * @description The size of the last backup on the manager's host.
+             */
             bytes: number | null;
-            /** @description The last backup that was copied to another location. Null if there has been none. */
+            /** @description The last backup at the cluster's destination or at another location. Null if there has been none. */
             copy: components["schemas"]["BackupCopyView"] | null;
         };
         EndpointsView: {
@@ -7221,7 +7224,7 @@ export interface components {
             epoch: number;
             /** @description Disk space of the manager's state directory. Null if it cannot be read. */
             storage: components["schemas"]["StorageSpaceView"] | null;
-            /** @description The state of the manager's scheduled backups. Null if none are made. */
+            /** @description The state of the manager's backups. Null if none are made. */
             backup: components["schemas"]["BackupFreshness"] | null;
             /** @description Notes and recommended next steps. */
             advice: string[];
@@ -9309,10 +9312,11 @@ export interface components {
             /** @description `ready`: another node would take over now. `lost`: a spare is set up, but could not. `none`: none is set up. */
             spare: components["schemas"]["SpareState"];
             /**
-             * @description What keeps the site from working. Null if the site works or is off.
+             * @description What keeps the site from working. Null if the site works or is off. `files` means that the web server cannot read the
+             *     document root.
              * @enum {string|null}
              */
-            cause: "store" | "servers" | "address" | "database" | null;
+            cause: "store" | "servers" | "address" | "database" | "files" | null;
             /** @description Empty while it works. */
             reason: string;
             /** @description Why no spare is ready. It is empty while one is. */
@@ -16156,6 +16160,18 @@ export interface components {
         };
         /** @enum {string} */
         AlarmCode: "backup-damage" | "backup-overdue" | "backup-unverified" | "backup-warning" | "certificate-authority" | "certificate-expiry" | "copied-machine" | "drain-deadline" | "heartbeat-path" | "hostile-script" | "invalid-reports" | "maintenance-overdue" | "manager-backup" | "backup-credentials" | "backup-passphrase" | "node-state" | "node-clock" | "bond-degraded" | "overlay-link" | "router-check" | "address-immovable" | "address-provider" | "queue-silent" | "restart-needed" | "role-damped" | "director-drill" | "role-drill" | "role-etcd-version" | "role-on-standby" | "role-quorum" | "role-unserved" | "rolling-stopped" | "ha-stopped" | "recovery-incomplete" | "service-https" | "service-state" | "site-certificate" | "upload-server" | "proxy-list" | "name-server" | "dns-secondary" | "database-service" | "database-backup" | "database-quota" | "database-standby" | "site-cron" | "site-limit" | "site-php-version" | "mail-relay" | "mail-service" | "site-https" | "site-quota" | "site-state" | "sms-certificate" | "sms-doubt" | "sms-gateways" | "sms-link" | "sms-partner" | "sms-queue" | "sms-sender" | "sms-spool" | "standby-data" | "standby-unready" | "store-backup" | "store-full" | "store-replica" | "store-state" | "unknown-script" | "virtual-ip-flapping";
+        AffectedSiteView: {
+            /** @example shop.example */
+            title: string;
+            id: string;
+        };
+        AffectedSitesView: {
+            count: number;
+            /** @description The first ten. */
+            sites: components["schemas"]["AffectedSiteView"][];
+            /** @example Affected: blog.example, shop.example. */
+            text: string;
+        };
         RunbookView: {
             /** @description What to do, in order. */
             steps: string[];
@@ -16180,6 +16196,8 @@ export interface components {
             severity: "warning" | "error";
             /** @example node-1 is unknown: node-1 has been silent for 11 s. */
             message: string;
+            /** @description The sites that do not work now, or may not work, because of the alarm's subject. Null if there are none. */
+            affectedSites: components["schemas"]["AffectedSitesView"] | null;
             /** @description How many times the problem was detected since the alarm was raised. */
             occurrences: number;
             acknowledgedBy: components["schemas"]["ActorView"] | null;
@@ -16289,15 +16307,10 @@ export interface components {
             spareLost: number;
             spareUnknown: number;
         };
-        AffectedSiteView: {
-            /** @example shop.example */
-            title: string;
-            id: string;
-        };
         SiteProblemView: {
             state: components["schemas"]["AvailabilityState"];
             /** @enum {string} */
-            cause: "store" | "servers" | "address" | "database";
+            cause: "store" | "servers" | "address" | "database" | "files";
             count: number;
             /** @example 1 waits for its database */
             text: string;

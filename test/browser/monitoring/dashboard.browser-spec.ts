@@ -58,6 +58,7 @@ describe('the dashboard and the map', () => {
     await expectHeadline(/^2 of 3 sites work; 1 waits for its database$/);
     await page.locator('.visitors').getByRole('link', { name: 'shop.example' }).waitFor();
     await expectText(titled('.tile', 'Nodes up'), /3 of 41 down/);
+    await page.locator('.attention').getByRole('link', { name: 'shop.example' }).first().waitFor();
     await expectFit(page, 'dashboard-waiting');
   });
 

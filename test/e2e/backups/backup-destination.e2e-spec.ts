@@ -1,4 +1,4 @@
-import { mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -15,6 +15,8 @@ import {
   recoveryKit,
 } from '#libs/contracts';
 import type { MachineRole } from '#libs/domain';
+import { ManagerBackups } from '../../../apps/manager/src/backups/manager/manager-backups.js';
+import { recordFileOf, workDirectoryOf } from '../../../apps/manager/src/backups/model/destination-record.js';
 import { deriveNextCredentials } from '../../../apps/manager/src/backups/model/next-credentials.js';
 import { problemOf } from '../harness/api-client.js';
 import { TestCluster } from '../harness/cluster.js';
@@ -195,6 +197,19 @@ describe('the backup destination', () => {
     // The disk at that place has been replaced since.
     first.report.backupDestination = { place: '/mnt/newer', markerId: 'cd'.repeat(32) };
     await expect.poll(readStore).toMatchObject({ state: 'waiting' });
+  });
+
+  it("shows the manager's backup at the destination in the cluster's status too", async () => {
+    const { app, config } = cluster.manager;
+    const { destinationHash } = (await app.get(ManagerBackups, { strict: false }).readFacts())!;
+    const savedAt = new Date().toISOString();
+    await mkdir(workDirectoryOf(config.stateDir), { recursive: true });
+    const record = { destinationHash, state: 'done', detail: '', begunAt: savedAt, savedAt };
+    await writeFile(recordFileOf(config.stateDir), JSON.stringify(record));
+    expect((await view()).coverage.find(({ kind }) => kind === 'manager')).toMatchObject({ backedUpAt: savedAt });
+    expect((await cluster.admin.get('/cluster')).body).toMatchObject({
+      status: { backup: { lastAt: savedAt, copy: { at: savedAt, to: '/mnt/newer' } } },
+    });
   });
 
   it('warns of nodes that the kit does not cover', async () => {

@@ -1,6 +1,7 @@
 import type { NamedObject } from '#libs/api-client';
 import { fieldsOf, type Kind } from '#libs/kinds';
 import { megabytesText } from '../output/sizes.js';
+import { shownState } from '../output/summary.js';
 import type { Column } from '../output/table.js';
 import { isSizeField } from './size-flags.js';
 
@@ -27,6 +28,6 @@ export function fieldColumns(kind: Kind): Column<Listed>[] {
 export const STATUS_COLUMNS: readonly Column<{
   readonly status: { readonly state: string; readonly reason: string };
 }>[] = [
-  { heading: 'STATE', cell: ({ status }) => status.state },
+  { heading: 'STATE', cell: ({ status }) => shownState(status) },
   { heading: 'REASON', cell: ({ status }) => status.reason },
 ];

@@ -71,6 +71,15 @@ function renderList(items: readonly unknown[]): string {
 
 export const withReason = (state: string, reason: string): string => (reason === '' ? state : `${state}: ${reason}`);
 
+/** The state for a table: what clients get if that is a problem, and otherwise the kind's own state, such as `degraded`. */
+export function shownState(status: {
+  readonly state: string;
+  readonly availability?: { readonly state: string };
+}): string {
+  const { state = 'working' } = status.availability ?? {};
+  return state === 'working' || state === 'off' ? status.state : state;
+}
+
 /** Says separately whether something works and whether it has a spare. */
 export const listAvailability = ({ state, reason, spare, spareReason }: Availability): Row[] => [
   ['State', withReason(state, reason)],

@@ -57,8 +57,10 @@ export class DnsWatch extends BackgroundLoop {
 
 function toAlarm(server: NameServer): NewAlarm | null {
   const { id, name, report, zones } = server;
+  // A node that is down has an alarm of its own.
+  if (report === null) return null;
   const { state, reason } = judgeNameServer(server);
-  const [failed, ...others] = report?.nameServer?.failedZones ?? [];
+  const [failed, ...others] = report.nameServer?.failedZones ?? [];
   const more = others.length === 0 ? '' : ` (and ${others.length} more)`;
   const ofZone =
     failed && `${name} cannot load the zone ${zones.get(failed.id)?.domain ?? failed.id}${more}: ${failed.message}`;

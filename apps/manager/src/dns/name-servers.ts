@@ -3,7 +3,7 @@ import { SERVED_ZONES_PATH, type ServedZone } from '#libs/contracts';
 import type { SharedList } from '../fleet/stored-documents/shared-list.js';
 import { StoredDocuments } from '../fleet/stored-documents/stored-documents.js';
 import { combineConditions, type ServerCondition } from '../fleet/node-reports/combine-conditions.js';
-import { type ReportingNode, Reports } from '../fleet/node-reports/reports.js';
+import { judgeSilence, type ReportingNode, Reports } from '../fleet/node-reports/reports.js';
 
 /** A node with the role `dns`, and the zones that its name server was last given, by id. */
 export interface NameServer extends ReportingNode {
@@ -39,8 +39,8 @@ export class NameServers {
 
 /** Only a fresh report can make a name server `up`. */
 export function judgeNameServer(node: ReportingNode): ServerCondition {
-  const { name, report, silence } = node;
-  if (report === null) return { state: 'unknown', reason: silence };
+  const { name, report } = node;
+  if (report === null) return judgeSilence(node);
   const { isServing = false, fault = null } = report.nameServer ?? {};
   if (fault !== null) return { state: 'down', reason: `The name server on ${name} has a fault: ${fault}` };
   return isServing

@@ -6,6 +6,10 @@ import { readSiteCertificateRecords } from '../https/model/read-certificates.js'
 import { Reports } from '../fleet/node-reports/reports.js';
 import { StoreEntity } from '../storage/model/store.entity.js';
 import { conditionOf } from '../storage/stores/store-status.js';
+import { judgeStoreAvailability, judgeStoreState } from '../storage/stores/store-availability.js';
+import { RoleSpares } from '../fleet/availability/role-spares.js';
+import { Clock } from '../platform/config/clock.js';
+import { type JudgedSite, SiteAvailabilities } from './core/site-availabilities.js';
 
 export interface StoreMeasure {
   readonly store: string;
@@ -29,12 +33,15 @@ export interface CertificateMeasure {
   readonly uncoveredNames: number;
 }
 
-/** Provides the disk usage of stores and sites, and their automatic certificates, for the metrics. */
+/** Provides the state and disk usage of stores and sites, and their automatic certificates, for the metrics. */
 @Injectable()
 export class HostingMeasures {
   constructor(
     private readonly transactor: Transactor,
     private readonly reports: Reports,
+    private readonly availabilities: SiteAvailabilities,
+    private readonly roles: RoleSpares,
+    private readonly clock: Clock,
   ) {}
 
   async readCertificates(): Promise<CertificateMeasure[]> {
@@ -45,11 +52,20 @@ export class HostingMeasures {
     }));
   }
 
+  async readAvailabilities(): Promise<JudgedSite[]> {
+    return this.availabilities.readAll(await this.reports.readAll());
+  }
+
   async read(): Promise<{ readonly stores: StoreMeasure[]; readonly sites: SiteMeasure[] }> {
     const stores = await readEntities(this.transactor.reader, StoreEntity, 'ORDER BY id');
     if (stores.length === 0) return { stores: [], sites: [] };
     const machines = await this.reports.readAll();
-    const seen = stores.map((store) => ({ store, ...conditionOf(store, machines) }));
+    const [roles, now] = [this.roles.read(), this.clock.now()];
+    const seen = stores.map((store) => {
+      const condition = conditionOf(store, machines);
+      const availability = judgeStoreAvailability(store, condition, machines, roles, now);
+      return { store, ...condition, ...judgeStoreState(condition, availability) };
+    });
     const folders = seen.flatMap(({ store, observed }) =>
       (observed?.folders ?? []).map((folder) => ({ ...folder, storeId: store.id })),
     );

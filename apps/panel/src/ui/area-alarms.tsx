@@ -17,7 +17,7 @@ export function AreaAlarms({ of }: { of: readonly AlarmPage[] }): ReactElement |
   if (alarms.length === 0) return null;
   return (
     <div className="above wrap">
-      {alarms.slice(0, SHOWN).map(({ id, severity, message, hint }) => (
+      {alarms.slice(0, SHOWN).map(({ id, severity, message, affectedSites, hint }) => (
         <Alert
           key={id}
           isInline
@@ -26,7 +26,7 @@ export function AreaAlarms({ of }: { of: readonly AlarmPage[] }): ReactElement |
           variant={severity === 'error' ? 'danger' : 'warning'}
           title={message}
         >
-          {hint}
+          {affectedSites?.text} {hint}
         </Alert>
       ))}
       {alarms.length > SHOWN && <Link to="/alarms">{texts.dashboard.more(alarms.length - SHOWN)}</Link>}

@@ -9,6 +9,7 @@ import { addKindCommands } from '../../kinds/kind-commands.js';
 import type { FlagInput } from '../../kinds/spec-flags.js';
 import { wholeNumber } from '../../options.js';
 import { byteSize, sizeText } from '../../output/sizes.js';
+import { shownState } from '../../output/summary.js';
 import type { Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import { nodeIdOf } from '../nodes/nodes.js';
@@ -32,7 +33,7 @@ const formatLag = (seconds: number | null): string | null => (seconds === null ?
 
 const COLUMNS: readonly Column<Service>[] = [
   { heading: 'NAME', cell: ({ name }) => name },
-  { heading: 'STATE', cell: ({ status }) => status.state },
+  { heading: 'STATE', cell: ({ status }) => shownState(status) },
   { heading: 'NODES', cell: ({ status }) => status.nodes },
   { heading: 'WRITER', cell: ({ spec, status }) => spec.external?.host ?? status.writer },
   { heading: 'SIZE', cell: ({ status }) => sizeText(status.sizeBytes) },

@@ -4,6 +4,7 @@ import { asControlledChange, controlledQuery, idempotent, reportChange, type Con
 import { forEachOf } from '../../each.js';
 import { listAll, type ListOptions } from '../../lookup.js';
 import { asList, byState, commaList, type StateOption } from '../../options.js';
+import { shownState } from '../../output/summary.js';
 import type { Column } from '../../output/table.js';
 import type { Session, SessionOf } from '../../session.js';
 import { addCheckTrials } from './check-trials.js';
@@ -24,7 +25,7 @@ const COLUMNS: readonly Column<Schemas['VirtualServiceView']>[] = [
   { heading: 'NAME', cell: ({ name }) => name },
   { heading: 'SERVICE', cell: ({ key }) => key },
   { heading: 'SCHEDULER', cell: ({ spec }) => spec.scheduler },
-  { heading: 'STATE', cell: ({ status }) => status.state },
+  { heading: 'STATE', cell: ({ status }) => shownState(status) },
   { heading: 'SERVERS UP', cell: ({ status }) => `${status.servers.up} of ${status.servers.total}` },
   { heading: 'CONNECTIONS', cell: ({ status }) => status.activeConnections },
   { heading: 'REASON', cell: ({ status }) => status.reason },

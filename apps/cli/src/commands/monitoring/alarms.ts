@@ -7,11 +7,14 @@ import { renderFields, safeText, type Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import { addNotification } from './notification.js';
 
+const describeAlarm = ({ message, affectedSites }: Schemas['AlarmView']): string =>
+  affectedSites ? `${message} ${affectedSites.text}` : message;
+
 const COLUMNS: readonly Column<Schemas['AlarmView']>[] = [
   { heading: 'ID', cell: ({ id }) => id },
   { heading: 'SEVERITY', cell: ({ severity }) => severity },
   { heading: 'SUBJECT', cell: ({ subject }) => subject.name },
-  { heading: 'MESSAGE', cell: ({ message }) => message },
+  { heading: 'MESSAGE', cell: describeAlarm },
   { heading: 'SINCE', cell: ({ createdAt }) => createdAt },
   { heading: 'ACKNOWLEDGED BY', cell: ({ acknowledgedBy }) => acknowledgedBy?.userName },
   { heading: 'WHAT YOU CAN DO', cell: ({ hint }) => hint },
@@ -58,10 +61,10 @@ export function addAlarms(program: Command, sessionOf: SessionOf, prompt: Prompt
 }
 
 function renderAlarm(alarm: Schemas['AlarmView']): string {
-  const { id, code, severity, subject, message, hint, occurrences, runbook } = alarm;
+  const { id, code, severity, subject, hint, occurrences, runbook } = alarm;
   const { createdAt, lastAt, clearedAt, acknowledgedBy, acknowledgedAt } = alarm;
   return [
-    safeText(`${severity}: ${message}`),
+    safeText(`${severity}: ${describeAlarm(alarm)}`),
     '',
     renderFields({
       id,

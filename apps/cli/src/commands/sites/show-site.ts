@@ -43,7 +43,10 @@ export async function showSite(session: Session, site: Site): Promise<void> {
 
 function listStates({ spec, status }: Site): Row[] {
   if (spec.state !== 'active') return [['State', spec.state]];
-  return [...listAvailability(status.availability), ['Detail', status.state === 'up' ? null : status.reason]];
+  return [
+    ...listAvailability(status.availability),
+    ['Detail', status.state === 'up' || status.reason === status.availability.reason ? null : status.reason],
+  ];
 }
 
 async function listBelongings(session: Session, site: string): Promise<Row[]> {

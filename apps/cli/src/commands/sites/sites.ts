@@ -5,6 +5,7 @@ import { forEachOf } from '../../each.js';
 import { UsageError } from '../../exit-codes.js';
 import { listAll, type ListOptions } from '../../lookup.js';
 import { asList, commaList } from '../../options.js';
+import { shownState } from '../../output/summary.js';
 import type { Column } from '../../output/table.js';
 import type { Prompt } from '../../prompt.js';
 import type { Session, SessionOf } from '../../session.js';
@@ -35,7 +36,7 @@ type Site = Schemas['SiteView'];
 const COLUMNS: readonly Column<Site>[] = [
   { heading: 'NAME', cell: ({ name }) => name },
   { heading: 'DOMAIN', cell: ({ title, spec }) => more(title, spec.domains.length - 1) },
-  { heading: 'STATE', cell: ({ spec, status }) => (spec.state === 'active' ? status.state : spec.state) },
+  { heading: 'STATE', cell: ({ spec, status }) => (spec.state === 'active' ? shownState(status) : spec.state) },
   { heading: 'USED', cell: ({ status }) => sizeText(status.usedBytes) },
   { heading: 'QUOTA', cell: ({ spec }) => (spec.quotaBytes === 0 ? 'none' : sizeText(spec.quotaBytes)) },
   { heading: 'STORE', cell: ({ spec }) => spec.store },

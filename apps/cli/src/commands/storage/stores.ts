@@ -5,6 +5,7 @@ import { forEachOf } from '../../each.js';
 import { UsageError } from '../../exit-codes.js';
 import { idOf, listAll, type ListOptions, type ListQuery } from '../../lookup.js';
 import { asList, commaList, wholeNumber } from '../../options.js';
+import { shownState } from '../../output/summary.js';
 import type { Column } from '../../output/table.js';
 import type { Session, SessionOf } from '../../session.js';
 import { printExamination } from './nfs-examination.js';
@@ -15,7 +16,7 @@ type Store = Schemas['StoreView'];
 
 const COLUMNS: readonly Column<Store>[] = [
   { heading: 'NAME', cell: ({ name, spec }) => `${name}${spec.isDefault ? ' (default)' : ''}` },
-  { heading: 'STATE', cell: ({ status }) => status.state },
+  { heading: 'STATE', cell: ({ status }) => shownState(status) },
   { heading: 'SIZE', cell: ({ status, spec }) => sizeText(status.totalBytes ?? spec.sizeBytes) },
   { heading: 'FREE', cell: ({ status }) => sizeText(status.freeBytes) },
   { heading: 'FORECAST', cell: ({ status }) => status.forecast?.text ?? '' },

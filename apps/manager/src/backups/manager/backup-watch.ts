@@ -83,8 +83,8 @@ function overdue(last: Date | null, days: number): NewAlarm | null {
   if (days < OVERDUE_DAYS) return null;
   return alarm(
     last === null
-      ? `The manager has not been backed up for ${days} days.`
-      : `The last backup of the manager is ${days} days old (${last.toISOString().slice(0, 10)}).`,
+      ? `The manager has not been backed up to its own disk for ${days} days.`
+      : `The last backup on the manager's own disk is ${days} days old (${last.toISOString().slice(0, 10)}).`,
   );
 }
 

@@ -119,5 +119,6 @@ function describeSocket(
     fixed === null
       ? context.machines.flatMap((one) => (one.id === spec.nodeId ? chooseServerAddress(one, client, context) : []))
       : [fixed];
-  return hosts.map((host) => ({ serviceId: id, host, port: spec.port }));
+  const isProbed = spec.external === null && !nodeIdsOf(spec).includes(client.id);
+  return hosts.map((host) => ({ serviceId: id, host, port: spec.port, ...(isProbed && { isProbed }) }));
 }

@@ -28,7 +28,7 @@ export const DATABASE_STEPS: SectionSteps = {
 const targetOf = ({ host, port }: DatabaseSocket): string => `${host} port ${port}`;
 
 const listLacking = (all: readonly DatabaseSocket[], among: readonly DatabaseSocket[]): DatabaseSocket[] =>
-  all.filter((one) => !among.some((other) => isDeepStrictEqual(one, other)));
+  all.filter((one) => !among.some((other) => other.serviceId === one.serviceId && targetOf(other) === targetOf(one)));
 
 function listRemoved<T extends { readonly id: string }>(before: readonly T[], after: readonly T[]): T[] {
   const ids = new Set(after.map(({ id }) => id));

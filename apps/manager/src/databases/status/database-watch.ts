@@ -39,7 +39,8 @@ export class DatabaseWatch extends ReportWatch {
 
   async work(): Promise<void> {
     const { services, databases } = await this.measures.read();
-    const known = services.filter(({ isHolderSilent }) => isHolderSilent !== true);
+    // A silent node that may still serve has an alarm of its own.
+    const known = services.filter(({ state }) => state !== 'unknown');
     const settled = known.filter(({ service, writer }) => writer !== null || this.unservedIds.has(service.id));
     this.unservedIds = new Set(known.filter(({ writer }) => writer === null).map(({ service }) => service.id));
     const unsettledIds = services.filter((one) => !settled.includes(one)).map(({ service }) => service.id);

@@ -20,7 +20,6 @@ it('does not know the state of a pair whose writer still holds the role but send
   expect(judgeService(pair, [silent, standbyThatSees('a')])).toMatchObject({
     state: 'unknown',
     reason: silent.silence,
-    isHolderSilent: true,
   });
 });
 

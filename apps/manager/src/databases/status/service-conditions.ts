@@ -6,7 +6,7 @@ import {
   type ObservedDatabaseServer,
   type ObservedStandby,
 } from '#libs/contracts';
-import { findSilentHolder, type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
+import { findSilentHolder, isUncertain, type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { readClaims } from '../model/claims.js';
 import { type DatabaseServiceEntity, nodeIdsOf, readDatabaseServices } from '../model/database-service.entity.js';
@@ -39,8 +39,6 @@ export interface ServiceCondition {
   readonly writer: { readonly node: ReportingNode; readonly server: ObservedDatabaseServer } | null;
   /** Null if no node reports that it replicates. */
   readonly standby: StandbyCondition | null;
-  /** A node that sends no reports still holds the role, so it may be serving. That node has an alarm of its own. */
-  readonly isHolderSilent?: boolean;
   /** The size in bytes of each database, by name. */
   readonly sizes: ReadonlyMap<string, number>;
 }
@@ -147,14 +145,26 @@ export function judgeService(
     members.map(({ node }) => node),
     service.id,
   );
-  if (silentHolder !== undefined)
-    return { ...common, isHolderSilent: true, state: 'unknown', reason: silentHolder.silence };
+  if (silentHolder !== undefined) return { ...common, state: 'unknown', reason: silentHolder.silence };
   if (standby?.stall !== undefined) return { ...common, state: 'down', reason: reasons.join(' ') };
   const isStarting = members.some(({ node, server, role }) =>
     service.spec.address === null
       ? node.report !== null && server?.state !== 'failed'
       : role?.trouble === null && server?.state !== 'failed',
   );
-  const state = isStarting ? 'starting' : members.some(({ node }) => node.report === null) ? 'unknown' : 'down';
-  return { ...common, state, reason: reasons.join(' ') };
+  if (isStarting) return { ...common, state: 'starting', reason: reasons.join(' ') };
+  const silent = members.map(({ node }) => node).filter(({ report }) => report === null);
+  return { ...common, state: mayStillServe(service, silent, all) ? 'unknown' : 'down', reason: reasons.join(' ') };
+}
+
+/** A database server outlives its agent, so the connections of the app servers decide about a silent node. */
+function mayStillServe(
+  { id, spec }: DatabaseServiceEntity,
+  silent: readonly ReportingNode[],
+  all: readonly ReportingNode[],
+): boolean {
+  if (silent.length === 0) return false;
+  if (spec.external !== null) return true;
+  const probes = all.flatMap(({ report }) => report?.databaseSockets?.find(({ serviceId }) => serviceId === id) ?? []);
+  return probes.length === 0 ? silent.some(isUncertain) : probes.some(({ isReachable }) => isReachable);
 }

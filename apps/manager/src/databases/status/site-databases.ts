@@ -1,11 +1,10 @@
 import type { EntityManager } from 'typeorm';
-import type { ClientAvailabilityView } from '../../fleet/availability/availability.dto.js';
 import type { WithAvailability } from '../../fleet/availability/availability.js';
 import { preparedRows } from '../../platform/database/prepared.js';
+import type { SitePart } from '../../sites/core/site-availability.js';
 import { type DatabaseSpec, quotaBytesOf } from '../model/claims.js';
+import { nodeIdsOf } from '../model/database-service.entity.js';
 import type { ServiceCondition } from './service-conditions.js';
-
-type Availability = Pick<ClientAvailabilityView, 'state' | 'spare'>;
 
 interface SiteDatabase {
   readonly siteId: string;
@@ -24,7 +23,7 @@ export async function judgeSiteDatabases(
   reader: EntityManager,
   siteIds: readonly string[],
   readServices: () => Promise<ReadonlyMap<string, WithAvailability<ServiceCondition>>>,
-): Promise<ReadonlyMap<string, Availability>> {
+): Promise<ReadonlyMap<string, SitePart>> {
   const databases = await preparedRows<SiteDatabase>(reader, DATABASES, [siteIds]);
   if (databases.length === 0) return new Map();
   const services = await readServices();
@@ -32,19 +31,18 @@ export async function judgeSiteDatabases(
   return new Map(bySite.map(([siteId, own]) => [siteId, judge(own, services.get(own[0]?.spec.service ?? ''))]));
 }
 
-function judge(
-  databases: readonly SiteDatabase[],
-  service: WithAvailability<ServiceCondition> | undefined,
-): Availability {
+function judge(databases: readonly SiteDatabase[], service: WithAvailability<ServiceCondition> | undefined): SitePart {
   if (service === undefined) return { state: 'down', spare: 'none' };
   const { availability, writer, sizes } = service;
-  if (availability.state !== 'working') return availability;
+  const { state, spare } = availability;
+  const part = { state, spare, ids: [service.service.id, ...nodeIdsOf(service.service.spec)] };
+  if (state !== 'working') return part;
   const hasFailed = ({ claimId }: SiteDatabase): boolean =>
     claimId === null || writer?.server.troubles.some(({ id }) => id === claimId) === true;
   const isFull = ({ name, spec }: SiteDatabase): boolean =>
     spec.quotaMegabytes > 0 && (sizes.get(name) ?? 0) > quotaBytesOf(spec);
-  if (databases.every(hasFailed)) return { spare: availability.spare, state: 'down' };
+  if (databases.every(hasFailed)) return { ...part, state: 'down' };
   return databases.some((one) => hasFailed(one) || isFull(one))
-    ? { spare: availability.spare, state: 'partial' }
-    : availability;
+    ? { ...part, state: 'partial', ids: databases.some(hasFailed) ? part.ids : [] }
+    : part;
 }

@@ -12,5 +12,6 @@ export function combineConditions(conditions: readonly ServerCondition[], reason
   );
   const worst = failed ?? unknown;
   if (worst === undefined) return { state: 'up', reason };
-  return up === undefined ? worst : { ...worst, state: 'degraded' };
+  // A server whose state is unknown may still serve.
+  return up === undefined ? (unknown ?? worst) : { ...worst, state: 'degraded' };
 }

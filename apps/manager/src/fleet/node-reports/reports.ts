@@ -9,6 +9,7 @@ import type { SharedList } from '../stored-documents/shared-list.js';
 import { StoredDocuments } from '../stored-documents/stored-documents.js';
 import { Clock } from '../../platform/config/clock.js';
 import { explainUnsupportedAgent } from '../machines/unsupported-agents.js';
+import { isSeenDown } from './down-nodes.js';
 
 /** A node of the cluster with its current report. */
 export interface ReportingNode {
@@ -19,6 +20,8 @@ export interface ReportingNode {
   readonly report: MachineReport | null;
   /** Why there is no report; empty when there is one. */
   readonly silence: string;
+  /** True if it has no report, and the other nodes see that it is down. Otherwise it may still serve. */
+  readonly isDown?: boolean;
   /** The sites that the report is about, including the omitted ones. Absent if the report names no known list. */
   readonly siteIds?: ReadonlySet<string>;
 }
@@ -60,14 +63,35 @@ export class Reports {
   readFor(machines: readonly Machine[]): ReportingNode[] {
     const now = this.clock.now();
     const members = machines.filter(({ state }) => state === 'member' || state === 'quarantined');
-    return members.map(({ id, name, roles }) => {
+    const fresh = members
+      .map(({ id }) => this.store.getLatest(id))
+      .flatMap((seen) => (isFresh(seen, now) ? seen.report : []));
+    return members.map((machine) => {
+      const { id, name, roles } = machine;
       const seen = this.store.getLatest(id);
-      if (!isFresh(seen, now)) return { id, name, roles, report: null, silence: staleReason(name, seen, now) };
+      if (!isFresh(seen, now))
+        return {
+          id,
+          name,
+          roles,
+          report: null,
+          silence: staleReason(name, seen, now),
+          isDown: isSeenDown(machine, fresh),
+        };
       const unsupported = explainUnsupportedAgent(name, seen.report.agentVersion);
       return { id, name, roles, report: unsupported === null ? seen.report : null, silence: unsupported ?? '' };
     });
   }
 }
+
+/** Whether nobody knows if the node serves its clients. */
+export const isUncertain = ({ report, isDown }: ReportingNode): boolean => report === null && isDown !== true;
+
+/** Judges whatever runs on a node without a report. */
+export const judgeSilence = ({ isDown, silence }: ReportingNode): { state: 'down' | 'unknown'; reason: string } => ({
+  state: isDown === true ? 'down' : 'unknown',
+  reason: silence,
+});
 
 /** Returns the node that sends no reports although another of these nodes says that it holds the writer role. */
 export function findSilentHolder(nodes: readonly ReportingNode[], roleId: string): ReportingNode | undefined {

@@ -4,7 +4,7 @@ import { ASK_PROVIDER, DomainError } from '#libs/errors';
 import type { ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
 import { type MailPlacement, readMailPlacement } from '../model/mail-placement.js';
 import { type MailServiceEntity, readMailService } from '../model/mail-service.entity.js';
-import { findSilentHolder, type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
+import { findSilentHolder, isUncertain, type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { networkOf } from '../../redundancy/groups/networks.js';
 import { describeRoutingFault, describeRoutingWait } from '../../fleet/node-reports/routing.js';
@@ -19,8 +19,6 @@ export interface MailCondition extends ServerCondition {
   readonly nodes: readonly ReportingNode[];
   /** Null if no node serves mail. */
   readonly holder: ReportingNode | null;
-  /** A node that sends no reports still holds the role, so it may be serving. That node has an alarm of its own. */
-  readonly isHolderSilent?: boolean;
   readonly queuedCount: number | null;
 }
 
@@ -86,9 +84,10 @@ export function judgeMailService(
   if (nodes.length === 0) return { ...common, state: 'down', reason: 'No node has the role mail.' };
   // The mail servers of a holder whose agent is silent keep running until its lease ends.
   const isHolderSilent = findSilentHolder(nodes, service.id) !== undefined;
-  const isSingleSilent = nodes.some(({ id, report }) => id === placement.singleId && report === null);
-  if (isHolderSilent || isSingleSilent || nodes.every(({ report }) => report === null))
-    return { ...common, isHolderSilent, state: 'unknown', reason: troubles.join(' ') };
+  const isSingleSilent = nodes.some((node) => node.id === placement.singleId && isUncertain(node));
+  const areAllSilent = nodes.every(({ report }) => report === null) && nodes.some(isUncertain);
+  if (isHolderSilent || isSingleSilent || areAllSilent)
+    return { ...common, state: 'unknown', reason: troubles.join(' ') };
   return { ...common, state: 'down', reason: ['No node serves mail.', ...troubles].join(' ') };
 }
 

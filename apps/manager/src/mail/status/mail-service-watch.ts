@@ -31,7 +31,8 @@ export class MailServiceWatch extends ReportWatch {
   async work(): Promise<void> {
     const { alarms, transactor, wasUnserved } = this;
     const condition = await this.conditions.read();
-    if (condition?.isHolderSilent === true || condition?.availability.state === 'starting') return;
+    // A silent node that may still serve has an alarm of its own.
+    if (condition?.state === 'unknown' || condition?.availability.state === 'starting') return;
     this.wasUnserved = condition?.holder === null;
     if (this.wasUnserved && !wasUnserved) return;
     const alarm = condition && toAlarm(condition);

@@ -14,6 +14,7 @@ import { RUNBOOKS } from '../../records/alarms/runbooks.js';
 import { isOutage, type Alarm } from '../../records/alarms/alarm.js';
 import { AlarmsQuery, AlarmView } from '../../records/alarms/alarm.dto.js';
 import { AlarmRepository } from '../../records/alarms/alarm.repository.js';
+import { AffectedSites } from './affected-sites.js';
 
 const LIST = new Timeline('alarm', 'id:desc');
 
@@ -24,6 +25,7 @@ export class AlarmsController {
   constructor(
     private readonly alarms: AlarmRepository,
     private readonly changes: ChangesService,
+    private readonly affected: AffectedSites,
   ) {}
 
   /** Lists alarms, newest first. */
@@ -33,7 +35,7 @@ export class AlarmsController {
   async list(@Query() query: AlarmsQuery): Promise<Page<AlarmView>> {
     const found = await this.alarms.list(LIST.start(query), query.limit + 1, query.state);
     const { items, page } = LIST.page(found, query.limit, ({ id }) => id);
-    return { items: items.map(toAlarmView), page };
+    return { items: items.map(await this.prepareViews(items)), page };
   }
 
   /** Shows an alarm. */
@@ -43,7 +45,7 @@ export class AlarmsController {
   async get(@IdParam() id: string, @Res({ passthrough: true }) reply: FastifyReply): Promise<AlarmView> {
     const alarm = existing(await this.alarms.find(id), id);
     void reply.header('etag', etagOf(alarm.revision));
-    return toAlarmView(alarm);
+    return (await this.prepareViews([alarm]))(alarm);
   }
 
   /**
@@ -67,7 +69,13 @@ export class AlarmsController {
         return { subject, before: { code }, after: { code, acknowledgedAt }, object: alarm };
       },
     });
-    return toAlarmView(object);
+    return (await this.prepareViews([object]))(object);
+  }
+
+  private async prepareViews(alarms: readonly Alarm[]): Promise<(alarm: Alarm) => AlarmView> {
+    const withSubjectId = (alarm: Alarm) => ({ ...alarm, subjectId: alarm.subject.id });
+    const findSites = await this.affected.prepare(alarms.map(withSubjectId));
+    return (alarm) => toAlarmView(alarm, findSites(withSubjectId(alarm)));
   }
 }
 
@@ -76,7 +84,7 @@ function existing(alarm: Alarm | null, id: string): Alarm {
   return alarm;
 }
 
-function toAlarmView(alarm: Alarm): AlarmView {
+function toAlarmView(alarm: Alarm, affectedSites: AlarmView['affectedSites']): AlarmView {
   const { id, revision, code, severity, message, hint, occurrences, subject, acknowledgedBy } = alarm;
   const { raisedAt, updatedAt, lastAt, clearedAt, acknowledgedAt } = alarm;
   const { meaning, effect, steps } = RUNBOOKS[code];
@@ -88,6 +96,7 @@ function toAlarmView(alarm: Alarm): AlarmView {
     isOutage: isOutage(alarm),
     message,
     hint,
+    affectedSites,
     runbook: { meaning, effect, steps: [...steps] },
     occurrences,
     updatedAt,

@@ -8,6 +8,7 @@ import { SiteDatabasesModule } from '../../databases/databases.module.js';
 import { SiteMailModule } from '../../mail/mail.module.js';
 import { SitesModule } from '../../sites/sites.module.js';
 import { RoleStatusModule } from '../../redundancy/roles/status/role-status.module.js';
+import { DnsModule } from '../../dns/dns.module.js';
 import { SmsModule } from '../../sms/sms.module.js';
 import { ProbesModule } from '../probes/probes.module.js';
 import { HealthController } from './health.controller.js';
@@ -25,6 +26,7 @@ import { FailoverModule } from '../../load-balancing/failover/failover.module.js
     SitesModule,
     SiteDatabasesModule,
     SiteMailModule,
+    DnsModule,
     SmsModule,
     RoleStatusModule,
     FailoverModule,

@@ -20,6 +20,9 @@ import { roleViews } from '../../redundancy/roles/status/role-views.js';
 import { voterTroubles } from '../../redundancy/roles/status/voter-views.js';
 import { isGateway } from '../../sms/configuration/documents/sms-section.js';
 import { SmsStatus } from '../../sms/status/sms-status.js';
+import { DnsAvailability } from '../../dns/dns-availability.js';
+import { readDnsService } from '../../dns/dns-service.entity.js';
+import { SiteAvailabilities } from '../../sites/core/site-availabilities.js';
 import { WriteProbe } from '../probes/write-probe.js';
 import { judgeChanges } from './change-conditions.js';
 import { excuseHandover } from './handovers.js';
@@ -50,6 +53,8 @@ export class HealthService {
     private readonly reports: Reports,
     private readonly databases: ServiceConditions,
     private readonly mail: MailConditions,
+    private readonly sites: SiteAvailabilities,
+    private readonly dns: DnsAvailability,
     private readonly sms: SmsStatus,
     private readonly roles: RoleStatus,
     private readonly failover: Failover,
@@ -157,7 +162,7 @@ export class HealthService {
         .flatMap((one) =>
           excuse(one.service.id, judgeDatabaseService(one, this.clock.now(), startingIds.has(one.service.id))),
         ),
-      dns: machines.some((one) => one.roles.includes('dns')) ? judgeDns(nodes) : [],
+      dns: machines.some((one) => one.roles.includes('dns')) ? await this.readDns(nodes) : [],
       mail:
         mail === null || leftOutIds.has(mail.service.id)
           ? []
@@ -177,9 +182,25 @@ export class HealthService {
     leftOutIds: ReadonlySet<string>,
   ): Promise<PartConditions> {
     const maintenanceIds = new Set(machines.filter(({ isInMaintenance }) => isInMaintenance).map(({ id }) => id));
-    const nodes = ignoreAppServersInMaintenance(await this.reports.addSiteIds(members), maintenanceIds);
-    const conditions = await readHostingConditions(this.transactor.reader, nodes, this.clock.now(), leftOutIds);
+    const all = await this.reports.addSiteIds(members);
+    const nodes = ignoreAppServersInMaintenance(all, maintenanceIds);
+    // A rehearsal leaves out external servers on purpose.
+    const judged = this.rehearsal.isOn ? [] : await this.sites.readAll(all);
+    // While the directors hand over a virtual IP, their reports can show it on neither of them.
+    const isHandingOver = findUnheldVirtualIps(members).some(({ state }) => state === 'degraded');
+    const sites = judged.filter(({ availability }) => !isHandingOver || availability.cause !== 'address');
+    const conditions = await readHostingConditions(this.transactor.reader, nodes, this.clock.now(), leftOutIds, sites);
     return { ...conditions, uploads: judgeUploads(nodes) };
+  }
+
+  private async readDns(nodes: readonly ReportingNode[]): Promise<Condition[]> {
+    const ofServers = judgeDns(nodes);
+    if (this.rehearsal.isOn || ofServers.some(({ state }) => state === 'up' || state === 'degraded')) return ofServers;
+    const service = await readDnsService(this.transactor.reader);
+    const { state, reason = '' } = (service && (await this.dns.read(service))) ?? {};
+    if (state === 'down') return [{ state, reason }];
+    // A silent name server may still answer.
+    return ofServers.map((one) => (state === 'unknown' ? { ...one, state } : one));
   }
 
   private async readVirtualIps(): Promise<Condition[]> {

@@ -13,6 +13,8 @@ import { conditionOf, type StoreCondition } from '../../storage/stores/store-sta
 import { judgeUploadServers } from '../../sites/uploads/upload-condition.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
 import { readSiteNodeAddresses } from '../../sites/core/site-addresses.js';
+import type { JudgedSite } from '../../sites/core/site-availabilities.js';
+import { groupSiteProblems } from './site-problems.js';
 import type { MailCondition } from '../../mail/status/mail-conditions.js';
 
 type Site = Pick<SiteEntity, 'id' | 'name' | 'state' | 'storeId' | 'createdAt' | 'virtualIp'> & {
@@ -31,16 +33,35 @@ export async function readHostingConditions(
   nodes: readonly ReportingNode[],
   now: Date,
   leftOutIds: ReadonlySet<string>,
+  judged: readonly JudgedSite[],
 ): Promise<{ storage: Condition[]; sites: Condition[] }> {
   const stores = (await readEntities(tx, StoreEntity, 'ORDER BY id')).filter(({ id }) => !leftOutIds.has(id));
   const sites = (await preparedRows<Site>(tx, ACTIVE_SITES)).filter(({ storeId }) => !leftOutIds.has(storeId));
   const served = new ServedSites(nodes, await readSiteNodeAddresses(tx));
+  const conditions = sites.map((site) => ({ site, condition: served.readCondition(site) }));
+  const servedIds = new Set(
+    conditions.filter(({ condition }) => condition.state !== 'down').map(({ site }) => site.id),
+  );
   return {
     storage: stores.flatMap((store) => judgeStore(store.name, conditionOf(store, nodes), isRecent(store, now)) ?? []),
-    sites: sites.flatMap(
-      (site) => judgeSite(shownDomain(site.domain ?? site.name), served.readCondition(site), isRecent(site, now)) ?? [],
-    ),
+    sites: [
+      ...judgeSiteOutages(judged.filter(({ id }) => servedIds.has(id))),
+      ...conditions.flatMap(
+        ({ site, condition }) => judgeSite(shownDomain(site.domain ?? site.name), condition, isRecent(site, now)) ?? [],
+      ),
+    ],
   };
+}
+
+/** Names the sites that are down although app servers serve them. A site's own files are no outage of the cluster. */
+function judgeSiteOutages(sites: readonly JudgedSite[]): Condition[] {
+  return groupSiteProblems(sites)
+    .filter(({ state }) => state === 'down')
+    .map(({ cause, count, text, sites: named }) => {
+      const more = count > named.length ? ` and ${count - named.length} more` : '';
+      const titles = named.map(({ title }) => title).join(', ');
+      return { state: cause === 'files' ? 'degraded' : 'down', reason: `Of the sites, ${text}: ${titles}${more}.` };
+    });
 }
 
 /**

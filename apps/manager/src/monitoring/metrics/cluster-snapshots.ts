@@ -1,4 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
+import { virtualAddressesOf } from '#libs/domain';
+import { judgeHolder } from '../../fleet/availability/virtual-service-availability.js';
 import { Clock } from '../../platform/config/clock.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
 import { MachineRepository } from '../../fleet/machines/machine.repository.js';
@@ -24,9 +26,14 @@ export class ClusterSnapshots {
     const statuses = await this.current.statusesOf(machines);
     const services = await this.current.everyService();
     // Disabled services are omitted so that they trigger no alerts in Prometheus.
-    const known = services.flatMap(({ service: { id, isEnabled }, status: { state } }): [string, boolean][] =>
-      state === 'unknown' || !isEnabled ? [] : [[id, state !== 'down']],
-    );
+    const known = services.flatMap(({ service, status }): [string, boolean][] => {
+      const { id, isEnabled } = service;
+      const unheld = status.fresh
+        ? judgeHolder({ isEnabled, addresses: virtualAddressesOf(service), status }, this.store)
+        : null;
+      const { state } = unheld ?? status;
+      return state === 'unknown' || !isEnabled ? [] : [[id, state !== 'down' && state !== 'waiting']];
+    });
     return {
       directors: machines.flatMap(({ id, name, roles }) => {
         const seen = this.store.getLatest(id);

@@ -14,8 +14,11 @@ export class DatabaseFamilies {
     return [
       gauge(
         'database_service_up',
-        'Whether a node serves the database service.',
-        services.map(({ service, writer }) => [{ database_service: service.name }, Number(writer !== null)]),
+        'Whether a node serves the database service. Absent if its state is unknown.',
+        services.map(({ service, state, writer }) => [
+          { database_service: service.name },
+          state === 'unknown' ? null : Number(writer !== null),
+        ]),
       ),
       gauge(
         'database_service_protected',

@@ -1,9 +1,20 @@
 import { Injectable } from '@nestjs/common';
+import type { AvailabilityState } from '../../fleet/availability/availability.dto.js';
 import { HostingMeasures } from '../../sites/measures.js';
 import type { Family, Sample } from './exposition.js';
-import { gaugeFamily } from './gauge.js';
+import { gauge, gaugeFamily } from './gauge.js';
 
-/** Metrics for the disk usage of stores and sites, and for their automatic certificates. */
+const UP_VALUES: Readonly<Record<AvailabilityState, number | null>> = {
+  working: 1,
+  partial: 1,
+  waiting: 0,
+  down: 0,
+  starting: null,
+  unknown: null,
+  off: null,
+};
+
+/** Metrics for the state and disk usage of stores and sites, and for their automatic certificates. */
 @Injectable()
 export class HostingFamilies {
   constructor(private readonly measures: HostingMeasures) {}
@@ -17,7 +28,13 @@ export class HostingFamilies {
       });
     const limited = sites.filter(({ quotaBytes }) => quotaBytes > 0);
     const certificates = await this.measures.readCertificates();
+    const judged = await this.measures.readAvailabilities();
     return [
+      gauge(
+        'site_up',
+        'Whether the site serves its visitors, at least partly. Absent if it is off, starting or unknown.',
+        judged.map(({ name, availability }) => [{ site: name }, UP_VALUES[availability.state]]),
+      ),
       gaugeFamily(
         'site_certificate_expiry_timestamp_seconds',
         "When the site's automatic certificate expires.",

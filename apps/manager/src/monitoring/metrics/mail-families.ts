@@ -11,9 +11,11 @@ export class MailFamilies {
   async read(): Promise<Family[]> {
     const condition = await this.conditions.read();
     if (condition === null) return [];
+    const { state, queuedCount } = condition;
+    const isUp = state === 'unknown' ? null : Number(state !== 'down');
     return [
-      gauge('mail_service_up', 'Whether a node runs the mail service.', [[{}, Number(condition.holder !== null)]]),
-      gauge('mail_queue_messages', 'Messages that wait for delivery.', [[{}, condition.queuedCount]]),
+      gauge('mail_service_up', 'Whether the mail service is available. Absent if its state is unknown.', [[{}, isUp]]),
+      gauge('mail_queue_messages', 'Messages that wait for delivery.', [[{}, queuedCount]]),
     ];
   }
 }

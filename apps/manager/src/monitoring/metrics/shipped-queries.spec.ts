@@ -71,6 +71,7 @@ async function renderPage(): Promise<string> {
   const hosting = {
     read: () => Promise.resolve({ stores, sites: [] }),
     readCertificates: () => Promise.resolve([]),
+    readAvailabilities: () => Promise.resolve([]),
   } as unknown as HostingMeasures;
   const dispatch = {
     gateways: [{ name: 'b', state: 'serving', acceptedPerSecond: 1 }],

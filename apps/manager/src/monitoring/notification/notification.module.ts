@@ -11,6 +11,7 @@ import { Announcements } from '../../records/events/announcements.js';
 import { EventsModule } from '../../records/events/events.module.js';
 import { SmsModule } from '../../sms/sms.module.js';
 import { ProbesModule } from '../probes/probes.module.js';
+import { AlarmsApiModule } from '../alarms/alarms-api.module.js';
 import { Courier } from './courier.js';
 import { DatabaseWatch } from './database-watch.js';
 import { ManagerWatchdogSections } from './manager-watchdog-sections.js';
@@ -27,6 +28,7 @@ import { managerWatchdogSteps } from './manager-watchdog-steps.js';
 /** Sends alarm notifications by mail, SMS and SNMP. */
 @Module({
   imports: [
+    AlarmsApiModule,
     DatabaseModule,
     ChangesModule,
     ClusterModule,

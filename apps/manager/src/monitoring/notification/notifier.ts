@@ -1,10 +1,13 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { buildAnnouncement, collectNews, type Notice, noticesOf } from '#libs/notify';
+import { buildAnnouncement, collectNews, type News, type Notice, noticesOf, type StoredAlarm } from '#libs/notify';
+import { messageOf } from '#libs/errors';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { endSentence } from '../../platform/common/end-sentence.js';
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { OutgoingMessages } from '../../sms/messages/outgoing.js';
+import { AffectedSites } from '../alarms/affected-sites.js';
 import type { Reach } from './courier.js';
 import { NotificationService } from './notification.service.js';
 import { NoticeOutbox } from './outbox.js';
@@ -21,6 +24,7 @@ export class AlarmNotifier extends BackgroundLoop {
     private readonly notification: NotificationService,
     private readonly outgoing: OutgoingMessages,
     private readonly outbox: NoticeOutbox,
+    private readonly affected: AffectedSites,
     private readonly clock: Clock,
     private readonly rehearsal: Rehearsal,
   ) {
@@ -53,14 +57,38 @@ export class AlarmNotifier extends BackgroundLoop {
   private async spread(reach: Reach): Promise<void> {
     const { settings, cluster } = reach;
     const now = this.clock.now();
-    const news = collectNews(await watchedAlarms(this.transactor.reader), settings, now);
+    const alarms = await watchedAlarms(this.transactor.reader);
+    const news = collectNews(alarms, settings, now);
     if (news.length === 0) return;
     const link = await this.notification.linkToAlarms(settings);
-    const notices = noticesOf(news, { settings, cluster, now, link, waiting: await this.outbox.waiting() });
+    const notices = noticesOf(await this.nameSites(news, alarms), {
+      settings,
+      cluster,
+      now,
+      link,
+      waiting: await this.outbox.waiting(),
+    });
     await this.transactor.run(async (tx) => {
       await this.queueNotices(tx, notices, reach);
       for (const one of news) await markNotified(tx, one);
     });
+  }
+
+  /** Adds the affected sites to the messages. If they cannot be found, the alarms are sent without them. */
+  private async nameSites(news: readonly News[], alarms: readonly StoredAlarm[]): Promise<readonly News[]> {
+    try {
+      const findSites = await this.affected.prepare(alarms);
+      const texts = new Map(alarms.map((alarm) => [alarm.id, findSites(alarm)?.text]));
+      return news.map((one) => {
+        const text = texts.get(one.alarm.id);
+        return text === undefined
+          ? one
+          : { ...one, alarm: { ...one.alarm, message: `${endSentence(one.alarm.message)} ${text}` } };
+      });
+    } catch (error) {
+      this.logger.warn(`The sites that alarms affect could not be found: ${messageOf(error)}`);
+      return news;
+    }
   }
 
   private async queueNotices(

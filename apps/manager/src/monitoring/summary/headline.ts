@@ -1,29 +1,14 @@
-import { shownDomain } from '#libs/sites';
 import {
   AVAILABILITY_STATES,
   type AvailabilityState,
   type ClientAvailabilityView,
   type SpareState,
 } from '../../fleet/availability/availability.dto.js';
-import type { JudgedSite } from '../../sites/core/site-availabilities.js';
-import { SITE_CAUSES, type SiteCause } from '../../sites/core/site-availability.dto.js';
-import { CAUSE_NOUNS } from '../../sites/core/site-availability.js';
-import type { AvailabilityCountsView, HealthSummaryView, SiteProblemView, SummaryResourceView } from './summary.dto.js';
+import { PROBLEM_STATES, verbFor } from '../health/site-problems.js';
+import type { AvailabilityCountsView, HealthSummaryView, SummaryResourceView } from './summary.dto.js';
 
 type Judged = Pick<ClientAvailabilityView, 'state' | 'spare'>;
 
-const NAMED_SITES = 5;
-const PROBLEM_STATES = AVAILABILITY_STATES.filter((state) => state !== 'working' && state !== 'off');
-/** In the singular and in the plural. */
-const VERBS: Readonly<Record<AvailabilityState, readonly [string, string]>> = {
-  down: ['is down', 'are down'],
-  waiting: ['waits for a failover', 'wait for a failover'],
-  unknown: ['has no recent report', 'have no recent report'],
-  partial: ['works only partly', 'work only partly'],
-  starting: ['is starting', 'are starting'],
-  working: ['works', 'work'],
-  off: ['is off', 'are off'],
-};
 /** The resources that have clients of their own. */
 const TITLES: Partial<Record<SummaryResourceView['kind'], string>> = {
   'mail-service': 'mail',
@@ -31,7 +16,6 @@ const TITLES: Partial<Record<SummaryResourceView['kind'], string>> = {
   sms: 'SMS',
 };
 
-const verbFor = (state: AvailabilityState, count: number): string => VERBS[state][count === 1 ? 0 : 1];
 const findWorst = (all: readonly Pick<Judged, 'state'>[]): AvailabilityState =>
   AVAILABILITY_STATES.find((state) => all.some((one) => one.state === state)) ?? 'off';
 
@@ -49,26 +33,6 @@ export function countAvailability(all: readonly Judged[]): AvailabilityCountsVie
     spareLost: countSpares('lost'),
     spareUnknown: countSpares('unknown'),
   };
-}
-
-export function groupSiteProblems(sites: readonly JudgedSite[]): SiteProblemView[] {
-  const groups = Map.groupBy(sites, ({ availability: { state, cause } }) => `${state} ${cause}`);
-  return PROBLEM_STATES.flatMap((state) =>
-    SITE_CAUSES.flatMap((cause) => {
-      const group = groups.get(`${state} ${cause}`);
-      if (group === undefined) return [];
-      const named = group.slice(0, NAMED_SITES).map(({ id, domain }) => ({ id, title: shownDomain(domain) }));
-      return { state, cause, count: group.length, text: describeSites(state, cause, group.length), sites: named };
-    }),
-  );
-}
-
-function describeSites(state: AvailabilityState, cause: SiteCause, count: number): string {
-  const part = `${count === 1 ? 'its' : 'their'} ${CAUSE_NOUNS[cause]}`;
-  if (state === 'waiting') return `${count} ${count === 1 ? 'waits' : 'wait'} for ${part}`;
-  const clause = `${count} ${verbFor(state, count)}`;
-  if (state === 'starting') return cause === 'servers' ? clause : `${clause} with ${part}`;
-  return `${clause} ${state === 'unknown' ? 'on' : 'because of'} ${part}`;
 }
 
 function describeCounts({ working, total }: AvailabilityCountsView, noun: string): string {
@@ -100,7 +64,7 @@ export function writeHeadline(
   if (hasSites) {
     clauses.push(describeCounts(sites, 'site'), ...siteProblems.map(({ text }) => text));
     // The virtual services of sites fail together with the sites, which the headline has said already.
-    if (siteProblems.every(({ cause }) => cause === 'database'))
+    if (siteProblems.every(({ cause }) => cause === 'database' || cause === 'files'))
       clauses.push(...describeServiceProblems(services, true));
   } else if (serviceCounts !== null && serviceCounts.total > 0) {
     clauses.push(describeCounts(serviceCounts, 'service'), ...describeServiceProblems(services, false));

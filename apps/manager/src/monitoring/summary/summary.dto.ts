@@ -4,7 +4,7 @@ import {
   type AvailabilityState,
   ClientAvailabilityView,
 } from '../../fleet/availability/availability.dto.js';
-import { SITE_CAUSES, type SiteCause } from '../../sites/core/site-availability.dto.js';
+import { SiteProblemView } from '../health/site-problem.dto.js';
 
 const RESOURCE_KINDS = ['store', 'database-service', 'mail-service', 'dns-service', 'sms'] as const;
 const STATE = { enum: AVAILABILITY_STATES, enumName: 'AvailabilityState' };
@@ -33,32 +33,6 @@ export class AvailabilityCountsView {
 
   @ApiProperty(COUNT)
   spareUnknown!: number;
-}
-
-export class AffectedSiteView {
-  id!: string;
-
-  @ApiProperty({ example: 'shop.example' })
-  title!: string;
-}
-
-/** Sites that do not work for the same reason. */
-export class SiteProblemView {
-  @ApiProperty(STATE)
-  state!: AvailabilityState;
-
-  @ApiProperty({ enum: SITE_CAUSES })
-  cause!: SiteCause;
-
-  @ApiProperty(COUNT)
-  count!: number;
-
-  @ApiProperty({ example: '1 waits for its database' })
-  text!: string;
-
-  /** The first five. */
-  @ApiProperty({ type: [AffectedSiteView] })
-  sites!: AffectedSiteView[];
 }
 
 export class SummaryResourceView {

@@ -8,7 +8,8 @@ import { ObservationStore } from '../../fleet/observations/observation-store.js'
 import { Clock } from '../../platform/config/clock.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { SiteAvailabilities } from '../../sites/core/site-availabilities.js';
-import { countAvailability, groupSiteProblems, writeHeadline } from './headline.js';
+import { groupSiteProblems } from '../health/site-problems.js';
+import { countAvailability, writeHeadline } from './headline.js';
 import { readSiteFigures, type SiteFigures } from './site-figures.js';
 import { SummaryResources } from './summary-resources.js';
 import type { HealthSummaryView, SummaryResourceView } from './summary.dto.js';

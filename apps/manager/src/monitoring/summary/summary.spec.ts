@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import type { AvailabilityState } from '../../fleet/availability/availability.dto.js';
 import type { SiteCause } from '../../sites/core/site-availability.dto.js';
-import { countAvailability, groupSiteProblems, writeHeadline } from './headline.js';
+import { groupSiteProblems } from '../health/site-problems.js';
+import { countAvailability, writeHeadline } from './headline.js';
 import { countBackups, countCertificates, listSitesAtRisk } from './site-figures.js';
 
 const NOW = new Date('2026-06-01T00:00:00Z');

@@ -12,8 +12,9 @@ import { Changes, Refuses, Shows } from '../../platform/http/openapi.js';
 import { Operates } from '../../changes/operates.js';
 import { PreferWait } from '../../platform/http/headers/prefer.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../platform/config/manager-config.js';
-import { type BackupRecord, readBackupRecord } from '../../backups/model/backup-directory.js';
-import { type BackupFreshness, ClusterView, QuorumIpCandidates, SetUpCluster } from './cluster.dto.js';
+import { readManagerBackupTimes } from '../../backups/model/manager-backup-times.js';
+import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
+import { ClusterView, QuorumIpCandidates, SetUpCluster } from './cluster.dto.js';
 import type { ClusterEntity } from '../../fleet/cluster/cluster.entity.js';
 import { ClusterService } from './cluster.service.js';
 import { ManagerEndpointsService } from '../../fleet/cluster/manager-endpoints.js';
@@ -29,6 +30,7 @@ export class ClusterController {
     private readonly endpoints: ManagerEndpointsService,
     private readonly answers: ChangeAnswers,
     private readonly transactor: Transactor,
+    private readonly cipher: SecretCipher,
     @Inject(MANAGER_CONFIG) private readonly config: ManagerConfig,
   ) {}
 
@@ -84,19 +86,9 @@ export class ClusterController {
         epoch,
         endpoints: this.endpoints.listEndpoints(cluster),
         storage: await storageSpace(this.config.stateDir),
-        backup: freshness(await readBackupRecord(this.config.stateDir)),
+        backup: await readManagerBackupTimes(this.config.stateDir, this.transactor.reader, this.cipher),
         advice: topologyAdvice(topology, virtualIps.length),
       },
     };
   }
-}
-
-function freshness(record: BackupRecord | null): BackupFreshness | null {
-  if (record === null) return null;
-  const { last, copy } = record;
-  return {
-    lastAt: last?.at ?? null,
-    bytes: last?.bytes ?? null,
-    copy: copy === null ? null : { at: new Date(copy.at), to: copy.to },
-  };
 }

@@ -72,14 +72,15 @@ export class BackupCopyView {
 }
 
 export class BackupFreshness {
-  /** When the last scheduled backup was made. Null if there has been none. */
+  /** When the last backup was made, on the manager's host or at the cluster's destination. Null if never. */
   @ApiProperty({ type: 'string', format: 'date-time', nullable: true })
   lastAt!: Date | null;
 
+  /** The size of the last backup on the manager's host. */
   @ApiProperty({ type: 'integer', format: 'int64', nullable: true })
   bytes!: number | null;
 
-  /** The last backup that was copied to another location. Null if there has been none. */
+  /** The last backup at the cluster's destination or at another location. Null if there has been none. */
   @ApiProperty({ type: BackupCopyView, nullable: true })
   copy!: BackupCopyView | null;
 }
@@ -116,7 +117,7 @@ export class ClusterStatus {
   @ApiProperty({ type: StorageSpaceView, nullable: true })
   storage!: StorageSpaceView | null;
 
-  /** The state of the manager's scheduled backups. Null if none are made. */
+  /** The state of the manager's backups. Null if none are made. */
   @ApiProperty({ type: BackupFreshness, nullable: true })
   backup!: BackupFreshness | null;
 

@@ -29,6 +29,25 @@ export class RunbookView {
   steps!: string[];
 }
 
+export class AffectedSiteView {
+  id!: string;
+
+  @ApiProperty({ example: 'shop.example' })
+  title!: string;
+}
+
+export class AffectedSitesView {
+  @ApiProperty({ type: 'integer' })
+  count!: number;
+
+  /** The first ten. */
+  @ApiProperty({ type: [AffectedSiteView] })
+  sites!: AffectedSiteView[];
+
+  @ApiProperty({ example: 'Affected: blog.example, shop.example.' })
+  text!: string;
+}
+
 export class AlarmView extends ObjectView {
   @ApiProperty({ enum: ALARM_CODES, enumName: 'AlarmCode' })
   code!: AlarmCode;
@@ -49,6 +68,10 @@ export class AlarmView extends ObjectView {
 
   /** A suggested next step. */
   hint!: string;
+
+  /** The sites that do not work now, or may not work, because of the alarm's subject. Null if there are none. */
+  @ApiProperty({ type: AffectedSitesView, nullable: true })
+  affectedSites!: AffectedSitesView | null;
 
   runbook!: RunbookView;
 

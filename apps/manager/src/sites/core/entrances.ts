@@ -7,7 +7,7 @@ import {
   type JudgedService,
   judgeVirtualService,
 } from '../../fleet/availability/virtual-service-availability.js';
-import type { ReportingNode } from '../../fleet/node-reports/reports.js';
+import { judgeSilence, type ReportingNode } from '../../fleet/node-reports/reports.js';
 import { ObservationStore } from '../../fleet/observations/observation-store.js';
 import { ObservationsService } from '../../fleet/observations/observations.js';
 import { readNodeAddresses } from '../../load-balancing/addresses/read-addresses.js';
@@ -19,6 +19,8 @@ import { balances } from '../../fleet/machine-documents/virtual-service-key.js';
 /** How clients get from a port of an address to the nodes: through a virtual service, or directly to the address's owner. */
 export interface Entrance extends Working, Spare {
   readonly isDirect: boolean;
+  /** The ids of the virtual service and its active director, or of the address's owner. */
+  readonly ids?: readonly string[];
   /** The nodes that get connections now. Null if that is not known. */
   readonly nodeIds: ReadonlySet<string> | null;
 }
@@ -47,19 +49,24 @@ export class Entrances {
     const servers = await preparedRows<{ id: string; nodeId: string | null }>(reader, SERVER_NODES, [ids]);
     const nodeIdsByServer = new Map(servers.map(({ id, nodeId }) => [id, nodeId]));
     const ownerIds = new Map((await readNodeAddresses(reader)).map(({ address, nodeId }) => [address, nodeId]));
-    const statusesByAddress = new Map(
-      services.flatMap((one, index) => (one.addresses ?? [one.address]).map((address) => [address, statuses[index]])),
+    const byAddress = new Map(
+      services.flatMap(({ id, addresses: own, address: single }, index) =>
+        (own ?? [single]).map((address) => [address, { id, status: statuses[index] }]),
+      ),
     );
     return new Map(
       addresses.map((address) => {
-        const status = statusesByAddress.get(address);
+        const { id: serviceId = '', status } = byAddress.get(address) ?? {};
         const entrance =
           status === undefined
             ? judgeDirect(
                 address,
                 nodes.find(({ id }) => id === ownerIds.get(address)),
               )
-            : this.judgeBalanced({ isEnabled: true, addresses: [address], status }, nodeIdsByServer);
+            : {
+                ...this.judgeBalanced({ isEnabled: true, addresses: [address], status }, nodeIdsByServer),
+                ids: [serviceId, status.directorId ?? ''],
+              };
         return [address, entrance];
       }),
     );
@@ -88,8 +95,8 @@ export class Entrances {
 function judgeDirect(address: string, owner: ReportingNode | undefined): Entrance {
   if (owner === undefined)
     return { state: 'down', reason: `No enabled virtual service serves ${address}.`, ...FIXED, nodeIds: null };
-  const direct = { ...FIXED, nodeIds: new Set([owner.id]) };
-  if (owner.report === null) return { state: 'unknown', reason: owner.silence, ...direct };
+  const direct = { ...FIXED, nodeIds: new Set([owner.id]), ids: [owner.id] };
+  if (owner.report === null) return { ...judgeSilence(owner), ...direct };
   if (owner.report.addresses.some((one) => one.address === address)) return { ...WORKING, ...direct };
   return { state: 'down', reason: `${owner.name} no longer has the address ${address}.`, ...direct };
 }

@@ -24,6 +24,8 @@ it.each<[string, Partial<SiteParts>, string]>([
   ['one fails it, but still gets visitors', { nodes: on('serving', 'failed') }, 'partial servers lost'],
   ['only a drained one serves it', { nodes: on('failed', 'serving'), entrances: [to('a')] }, 'down servers lost'],
   ['all are silent', { nodes: on('unknown', 'unknown') }, 'unknown servers lost'],
+  ['all are down', { nodes: on('unknown', 'unknown'), downNodeIds: new Set('ab') }, 'down servers lost'],
+  ['its document root is missing', { rootFault: 'missing' }, 'down files ready'],
   ['it is new', { nodes: on('waiting', 'waiting'), entrances: [CLOSED], isJustChanged: true }, 'starting servers lost'],
   ['it is not set up after a minute', { nodes: on('waiting', 'waiting') }, 'down servers lost'],
   ['its balancer is down', { entrances: [CLOSED] }, 'down address lost'],

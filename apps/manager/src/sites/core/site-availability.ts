@@ -1,3 +1,4 @@
+import type { RootFault } from '#libs/contracts';
 import type {
   AvailabilityState,
   ClientAvailabilityView,
@@ -16,7 +17,10 @@ import type { Entrance } from './entrances.js';
 import type { SiteAvailabilityView, SiteCause } from './site-availability.dto.js';
 import type { SiteNodeView } from './site.dto.js';
 
-type Part = Pick<ClientAvailabilityView, 'state' | 'spare'>;
+export interface SitePart extends Pick<ClientAvailabilityView, 'state' | 'spare'> {
+  /** The ids of the objects and nodes that provide it. */
+  readonly ids?: readonly string[];
+}
 
 /** Everything that a visitor's request passes through. */
 export interface SiteParts {
@@ -24,11 +28,15 @@ export interface SiteParts {
   /** Nodes may still be applying the site's last change. */
   readonly isJustChanged: boolean;
   readonly nodes: readonly Pick<SiteNodeView, 'nodeId' | 'state'>[];
+  /** The silent nodes that are known to be down. */
+  readonly downNodeIds?: ReadonlySet<string>;
+  readonly rootFault?: RootFault | undefined;
   /** One for each address of the site. */
-  readonly entrances: readonly Pick<Entrance, 'state' | 'spare' | 'nodeIds' | 'isDirect'>[];
-  readonly store: Part;
+  readonly entrances: readonly Pick<Entrance, 'state' | 'spare' | 'nodeIds' | 'isDirect' | 'ids'>[];
+  readonly storeId?: string;
+  readonly store: SitePart;
   /** Null if the site has no database. */
-  readonly database: Part | null;
+  readonly database: SitePart | null;
 }
 
 export const CAUSE_NOUNS: Readonly<Record<SiteCause, string>> = {
@@ -36,9 +44,19 @@ export const CAUSE_NOUNS: Readonly<Record<SiteCause, string>> = {
   servers: 'web server',
   address: 'address',
   database: 'database',
+  files: 'files',
 };
 
-const PARTIAL_REASONS: Readonly<Record<SiteCause, string>> = {
+const ROOT_REASONS: Readonly<Record<RootFault, string>> = {
+  missing: "The site's document root does not exist. Create that directory, or change the setting.",
+  closed: "The web server may not enter the site's document root. Give the directories the mode 755.",
+  'unreadable-index': "The web server may not read the site's index file. Give the public files the mode 644.",
+};
+
+/** What a site needs of the cluster. */
+type ClusterCause = Exclude<SiteCause, 'files'>;
+
+const PARTIAL_REASONS: Readonly<Record<ClusterCause, string>> = {
   store: 'The site cannot save files.',
   servers: 'Some requests to the site fail or have to wait.',
   address: 'Some visitors cannot reach the site.',
@@ -63,18 +81,32 @@ export function judgeSiteAvailability(parts: SiteParts): SiteAvailabilityView {
   const { cause, state } =
     store.state === 'waiting' || store.state === 'starting'
       ? ofStore
-      : findWorstState<{ cause: SiteCause; state: AvailabilityState }>(
+      : findWorstState<{ cause: ClusterCause; state: AvailabilityState }>(
           ofStore,
           { cause: 'servers', state: servers.state },
           { cause: 'address', state: servers.state === 'starting' ? 'starting' : judgeAddresses(entrances) },
           { cause: 'database', state: database?.state ?? 'working' },
         );
+  if (parts.rootFault !== undefined && state !== 'down')
+    return { state: 'down', reason: ROOT_REASONS[parts.rootFault], cause: 'files', ...spare };
   if (state === 'working') return { ...WORKING, cause: null, ...spare };
   return { state, reason: describeProblem(cause, state), cause, ...spare };
 }
 
+/** Lists the ids of the objects and nodes behind each part of a site that fails, so that their alarms can name it. */
+export function listCulpritIds(parts: SiteParts): string[] {
+  const { store, database, entrances, nodes } = parts;
+  const unserving = nodes.filter(({ state }) => state !== 'serving').map(({ nodeId }) => nodeId);
+  // The alarm about sites that app servers cannot serve has the store as its subject.
+  const servers = { ...judgeServers(parts), ids: [...unserving, parts.storeId ?? ''] };
+  const failing = [store, servers, database, ...entrances].filter(
+    (part) => part !== null && part.state !== 'working' && part.state !== 'starting',
+  );
+  return [...new Set(failing.flatMap((part) => part?.ids ?? []))];
+}
+
 /** A node that gets no visitors cannot fail them, and is no spare either. */
-function judgeServers({ nodes, entrances, isJustChanged }: SiteParts): Part {
+function judgeServers({ nodes, entrances, isJustChanged, downNodeIds }: SiteParts): SitePart {
   const usedIds = entrances.flatMap(({ nodeIds }) => nodeIds ?? []);
   const used = usedIds.length === 0 ? nodes : nodes.filter(({ nodeId }) => usedIds.some((ids) => ids.has(nodeId)));
   const count = (state: SiteNodeView['state']): number => used.filter((node) => node.state === state).length;
@@ -84,7 +116,8 @@ function judgeServers({ nodes, entrances, isJustChanged }: SiteParts): Part {
   if (isJustChanged && behind > 0 && failed === 0) return { state: 'starting', spare };
   if (count('paused') > 0) return { state: 'partial', spare };
   if (serving > 0) return { state: failed + behind > 0 ? 'partial' : 'working', spare };
-  return { state: count('unknown') > 0 ? 'unknown' : 'down', spare };
+  const mayServe = used.some(({ nodeId, state }) => state === 'unknown' && downNodeIds?.has(nodeId) !== true);
+  return { state: mayServe ? 'unknown' : 'down', spare };
 }
 
 function judgeAddresses([first, ...others]: SiteParts['entrances']): AvailabilityState {
@@ -94,7 +127,7 @@ function judgeAddresses([first, ...others]: SiteParts['entrances']): Availabilit
   return isReachable && (state === 'down' || state === 'waiting') ? 'partial' : state;
 }
 
-function describeProblem(cause: SiteCause, state: AvailabilityState): string {
+function describeProblem(cause: ClusterCause, state: AvailabilityState): string {
   const noun = CAUSE_NOUNS[cause];
   if (state === 'starting')
     return cause === 'database' ? 'The database of the site is starting.' : 'The site is being set up.';

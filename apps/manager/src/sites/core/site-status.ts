@@ -1,6 +1,8 @@
+import type { RootFault } from '#libs/contracts';
 import type { ObservedState } from '#libs/domain';
 import { ASK_PROVIDER } from '#libs/errors';
-import type { ReportingNode } from '../../fleet/node-reports/reports.js';
+import { judgeSilence, type ReportingNode } from '../../fleet/node-reports/reports.js';
+import type { SiteAvailabilityView } from './site-availability.dto.js';
 import type { ServingState, SiteNodeView } from './site.dto.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import type { NodeAddress } from '../../fleet/machine-documents/cluster-view.js';
@@ -23,6 +25,8 @@ type JudgedSite = Pick<SiteEntity, 'id' | 'state' | 'storeId' | 'name'> & Partia
 
 /** Indexes the nodes' reports by site. It is built once for a whole list of sites. */
 export class ServedSites {
+  /** The silent nodes that are known to be down. */
+  readonly downNodeIds: ReadonlySet<string>;
   private readonly nodes;
   /** The problems that stores report with site directories, by store id and site name. */
   private readonly folderFaults: ReadonlyMap<string, string>;
@@ -42,7 +46,7 @@ export class ServedSites {
         });
       else if (owner.report === null)
         this.ownerFaults.set(address, {
-          state: 'unknown',
+          state: judgeSilence(owner).state,
           reason: `Only ${owner.name} has its address ${address}. ${owner.silence}`,
         });
       else if (!isBalanced && !isAppServer)
@@ -52,6 +56,7 @@ export class ServedSites {
         });
       else if (!isBalanced) this.soleServers.set(address, nodeId);
     }
+    this.downNodeIds = new Set(machines.filter(({ isDown }) => isDown === true).map(({ id }) => id));
     this.nodes = machines
       .filter(({ roles }) => roles.includes('app-server'))
       .map((machine) => ({ machine, sites: new Map(machine.report?.sites?.map((site) => [site.id, site])) }));
@@ -63,6 +68,11 @@ export class ServedSites {
 
   findDirectoryFault({ storeId, name }: Pick<SiteEntity, 'storeId' | 'name'>): string | undefined {
     return this.folderFaults.get(`${storeId} ${name}`);
+  }
+
+  /** All app servers read the same files, but only one that has had a visitor may know of their fault. */
+  findRootFault({ id }: Pick<SiteEntity, 'id'>): RootFault | undefined {
+    return this.nodes.map(({ sites }) => sites.get(id)?.rootFault).find((one) => one !== undefined);
   }
 
   readCondition({ id, state, storeId, name, virtualIp = '' }: JudgedSite, addressFault?: string): SiteCondition {
@@ -88,7 +98,7 @@ export class ServedSites {
     });
     const sole = nodes.find(({ nodeId }) => nodeId === this.soleServers.get(virtualIp));
     const isCutOff = sole !== undefined && !ANSWERING.includes(sole.state);
-    const served = this.ownerFaults.get(virtualIp) ?? summary(isCutOff ? [sole] : nodes);
+    const served = this.ownerFaults.get(virtualIp) ?? summary(isCutOff ? [sole] : nodes, this.downNodeIds);
     const warning = this.nodes.map(({ sites }) => sites.get(id)?.warning).find((one) => one !== undefined);
     const fault =
       this.findDirectoryFault({ storeId, name }) ?? (served.state === 'up' ? (addressFault ?? warning) : undefined);
@@ -96,6 +106,10 @@ export class ServedSites {
     return { state: served.state === 'up' ? 'degraded' : served.state, reason: fault, nodes };
   }
 }
+
+/** A site whose visitors get errors is down, even if the app servers do their part. */
+export const addOutage = (condition: SiteCondition, { state, reason }: SiteAvailabilityView): SiteCondition =>
+  state === 'down' && condition.state !== 'down' ? { ...condition, state, reason } : condition;
 
 const OWNER_REASONS: Readonly<Record<ServingState, string>> = {
   serving: 'is served',
@@ -122,14 +136,18 @@ export function wordSiteCondition(condition: SiteCondition, siteState: SiteEntit
 
 const ANSWERING: readonly ServingState[] = ['serving', 'suspended', 'paused'];
 
-function summary(nodes: readonly SiteNodeView[]): Pick<SiteCondition, 'state' | 'reason'> {
+function summary(
+  nodes: readonly SiteNodeView[],
+  downNodeIds: ReadonlySet<string>,
+): Pick<SiteCondition, 'state' | 'reason'> {
   if (nodes.length === 0) return { state: 'down', reason: 'No node has the role app-server.' };
   const answering = nodes.filter(({ state }) => ANSWERING.includes(state));
   const [worst] = nodes.filter(({ state }) => !ANSWERING.includes(state));
   if (worst === undefined) return { state: 'up', reason: `Served by ${named(nodes)}.` };
   const reason = `Not served by ${worst.name}: ${worst.reason}`;
   if (answering.length > 0) return { state: 'degraded', reason };
-  return { state: nodes.every(({ state }) => state === 'unknown') ? 'unknown' : 'down', reason };
+  const mayServe = nodes.some(({ nodeId, state }) => state === 'unknown' && !downNodeIds.has(nodeId));
+  return { state: mayServe ? 'unknown' : 'down', reason };
 }
 
 const named = (nodes: readonly SiteNodeView[]): string =>

@@ -23,7 +23,7 @@ import { isStoppedByOperator } from './granted-change.js';
 import type { CertificateStatusView, SitesQuery, SiteView } from './site.dto.js';
 import type { SiteEntity } from '../model/site.entity.js';
 import { ALL_DEFAULT_LIMITS } from '../model/site-totals.js';
-import { ServedSites, wordSiteCondition } from './site-status.js';
+import { addOutage, ServedSites, wordSiteCondition } from './site-status.js';
 import { SiteHistory } from './site-history.js';
 import { readAddressBook } from '../../load-balancing/addresses/address-book.js';
 import { AddressPairs } from './address-pairs.js';
@@ -73,8 +73,12 @@ export class SiteViews {
     const machines = await this.reports.readAll();
     const served = new ServedSites(machines, await readSiteNodeAddresses(this.transactor.reader));
     const pairFaults = await this.pairs.findFaults(active, await readAddressBook(reader), machines);
+    const judged = await this.availabilities.readAll(machines);
+    const downIds = new Set(judged.filter(({ availability }) => availability.state === 'down').map(({ id }) => id));
     return active
-      .filter((site) => served.readCondition(site).state !== 'up' || pairFaults.has(site.virtualIp))
+      .filter(
+        (site) => downIds.has(site.id) || served.readCondition(site).state !== 'up' || pairFaults.has(site.virtualIp),
+      )
       .map(({ id }) => id);
   }
 
@@ -117,7 +121,11 @@ export class SiteViews {
       const { quotaBytes, virtualIp, state, archivedAt } = site;
       const store = stores.get(site.storeId);
       const { usedBytes = null, usedFiles = null } = store?.used.get(name) ?? {};
-      const condition = wordSiteCondition(served.readCondition(site, pairFaults.get(virtualIp)), state);
+      const availability = judgeAvailability(site);
+      const condition = addOutage(
+        wordSiteCondition(served.readCondition(site, pairFaults.get(virtualIp)), state),
+        availability,
+      );
       const move = moves.get(id);
       const account = accounts.get(site.accountId ?? '');
       return {
@@ -148,7 +156,7 @@ export class SiteViews {
         status: {
           state: condition.state,
           reason: condition.reason,
-          availability: judgeAvailability(site),
+          availability,
           unprovenDomains: domains.filter((domain) => Object.hasOwn(site.unprovenDomains, domain)),
           domainProof: proofOf({ accountId: site.accountId, siteId: id }),
           addresses: book.listPair(virtualIp),

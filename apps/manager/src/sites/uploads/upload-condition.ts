@@ -1,6 +1,6 @@
 import type { UploadProtocol } from '#libs/contracts';
 import { combineConditions, type ServerCondition } from '../../fleet/node-reports/combine-conditions.js';
-import type { ReportingNode } from '../../fleet/node-reports/reports.js';
+import { judgeSilence, type ReportingNode } from '../../fleet/node-reports/reports.js';
 
 /** Judges the servers of these protocols on all app servers. Only a fresh report can make them `up`. */
 export function judgeUploadServers(
@@ -14,9 +14,9 @@ export function judgeUploadServers(
 }
 
 function judgeServer(node: ReportingNode, protocol: UploadProtocol): ServerCondition {
-  const { name, report, silence } = node;
+  const { name, report } = node;
   const title = protocol.toUpperCase();
-  if (report === null) return { state: 'unknown', reason: silence };
+  if (report === null) return judgeSilence(node);
   const server = report.uploadServers?.find((one) => one.protocol === protocol);
   if (server === undefined) return { state: 'unknown', reason: `${name} has not started its ${title} server yet.` };
   return server.fault === null

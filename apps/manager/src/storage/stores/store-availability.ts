@@ -30,6 +30,15 @@ export function judgeStoreAvailability(
   return { state: isWaiting ? 'waiting' : use.state, reason: use.reason, ...spare };
 }
 
+/** A store that no app server can use has failed, whatever its own node reports. */
+export function judgeStoreState(
+  condition: StoreCondition,
+  availability: Working,
+): Pick<StoreCondition, 'state' | 'reason'> {
+  const { state, reason } = condition;
+  return availability.state === 'down' ? { state: 'failed', reason: availability.reason } : { state, reason };
+}
+
 function judgeUse({ state, reason, mounts, observed }: StoreCondition, isRecent: boolean): Working {
   const reported = mounts.filter((mount) => mount.state !== 'unknown');
   const isMounted = reported.some((mount) => mount.state === 'mounted');

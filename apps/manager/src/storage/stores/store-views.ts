@@ -11,7 +11,7 @@ import { conditionOf } from './store-status.js';
 import { UsageHistory } from './usage-history.js';
 import { RoleSpares } from '../../fleet/availability/role-spares.js';
 import { Clock } from '../../platform/config/clock.js';
-import { judgeStoreAvailability } from './store-availability.js';
+import { judgeStoreAvailability, judgeStoreState } from './store-availability.js';
 
 /** Builds the API views of stores, with the same number of queries for any number of stores. */
 @Injectable()
@@ -40,7 +40,8 @@ export class StoreViews {
     const roles = this.roles.read();
     return stores.map((store) => {
       const condition = conditionOf(store, machines);
-      const { state, reason, observed, room, mounts, replica = null, quotas = null } = condition;
+      const availability = judgeStoreAvailability(store, condition, machines, roles, this.clock.now());
+      const { observed, room, mounts, replica = null, quotas = null } = condition;
       const { totalBytes = null, freeBytes = null } = room ?? {};
       const { id, name, tags, revision, createdAt, updatedAt } = store;
       const { kind, description, nodeId, sizeBytes, device, servers, path, nfsVersion, fsid } = store;
@@ -66,9 +67,8 @@ export class StoreViews {
           isDefault: id === defaultId,
         },
         status: {
-          state,
-          reason,
-          availability: judgeStoreAvailability(store, condition, machines, roles, this.clock.now()),
+          ...judgeStoreState(condition, availability),
+          availability,
           totalBytes,
           freeBytes,
           mounts: [...mounts],

@@ -33,7 +33,8 @@ export function storeTrouble({ id, name }: Store, { state, reason, mounts }: Sto
   const troubled = mounts.filter((mount) => TROUBLED.includes(mount.state));
   const [first] = troubled;
   if (first === undefined) return null;
-  const isAll = troubled.length === mounts.length;
+  // A silent app server says nothing about the store.
+  const isAll = troubled.length === mounts.filter((mount) => mount.state !== 'unknown').length;
   const names = troubled.map((mount) => mount.name).join(', ');
   return {
     ...alarm,

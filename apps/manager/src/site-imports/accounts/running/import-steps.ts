@@ -78,7 +78,8 @@ export class ImportSteps {
         },
       );
     const active = views.filter(({ spec }) => spec.state === 'active');
-    const unserved = active.find(({ status }) => !['up', 'degraded'].includes(status.state));
+    // A site can also be down for a reason that is no fault of the import, such as its address.
+    const unserved = active.find(({ status }) => !status.nodes.some(({ state }) => state === 'serving'));
     if (unserved !== undefined)
       throw new DomainError('node-unreachable', `${unserved.title} is not served. ${unserved.status.reason}`);
     return {

@@ -33,11 +33,12 @@ const COLUMNS: readonly Column<Alarm>[] = [
   {
     heading: texts.events.message,
     isProse: true,
-    value: ({ subject, message }) => `${subject.name} ${message}`,
-    cell: ({ subject, message, hint, runbook }) => (
+    value: ({ subject, message, affectedSites }) => `${subject.name} ${message} ${affectedSites?.text ?? ''}`,
+    cell: ({ subject, message, affectedSites, hint, runbook }) => (
       <div>
         {message.includes(subject.name) ? null : <strong>{subject.name} </strong>}
         {message}
+        <div>{affectedSites?.text}</div>
         <div className="soft">{hint}</div>
         <ExpandableSection toggleText={t.runbook} toggleAriaLabel={`${t.runbook}: ${subject.name}`}>
           <p>{runbook.meaning}</p>

@@ -14,8 +14,14 @@ const SHOWN = 12;
 /** How many related items are named on one line before the "more" button. */
 const MAX_NAMED = 6;
 
-function Name({ id, name, kind = 'service', page }: Affected & Partial<Pick<Problem, 'kind' | 'page'>>): ReactElement {
+function Name({ id, name, kind, page }: Affected & Pick<Problem, 'page'>): ReactElement {
   if (kind === 'alarm') return <Link to={page ?? '/alarms'}>{name}</Link>;
+  if (kind === 'site')
+    return (
+      <Link to="/sites/$siteId" params={{ siteId: id }}>
+        {name}
+      </Link>
+    );
   return kind === 'node' ? (
     <Link to="/nodes/$nodeId" params={{ nodeId: id }}>
       {name}
@@ -39,7 +45,14 @@ function useFirst<T>(all: readonly T[], count: number): [readonly T[], ReactElem
   return [all.slice(0, count), more];
 }
 
-function Others({ title, all }: { title: string; all: readonly Affected[] }): ReactElement | null {
+interface OthersProps {
+  readonly title: string;
+  readonly all: readonly Affected[];
+  /** The number of further sites, which only the list of sites names. */
+  readonly unnamedCount?: number | undefined;
+}
+
+function Others({ title, all, unnamedCount = 0 }: OthersProps): ReactElement | null {
   const [named, more] = useFirst(all, MAX_NAMED);
   if (all.length === 0) return null;
   return (
@@ -52,6 +65,11 @@ function Others({ title, all }: { title: string; all: readonly Affected[] }): Re
         </Fragment>
       ))}
       {more !== null && <>, {more}</>}
+      {more === null && unnamedCount > 0 && (
+        <>
+          , <Link to="/sites">{t.more(unnamedCount)}</Link>
+        </>
+      )}
     </div>
   );
 }
@@ -87,7 +105,7 @@ export function AttentionList({ isOutageShown }: { isOutageShown: boolean }): Re
                   <Name {...one} />
                 </strong>{' '}
                 {reasonOf(one)}
-                <Others title={t.affected} all={one.affected} />
+                <Others title={t.affected} all={one.affected} unnamedCount={one.unnamedCount} />
                 <Others title={t.alike} all={one.alike} />
               </span>
               {one.since !== null && <Ago at={one.since} />}

@@ -12,8 +12,10 @@ export interface Problem {
   readonly state: ObservedState;
   readonly reason: string;
   readonly since: string | null;
-  /** The services that are unhealthy because of this node. */
+  /** The sites and services that are unhealthy because of this problem. */
   readonly affected: readonly Affected[];
+  /** How many further sites are affected. */
+  readonly unnamedCount?: number;
   /** Other items of the same kind that have the same problem. */
   readonly alike: readonly Problem[];
 }
@@ -21,6 +23,7 @@ export interface Problem {
 export interface Affected {
   readonly id: string;
   readonly name: string;
+  readonly kind: Problem['kind'] | 'site';
 }
 
 type Status = Pick<Schemas['NodeStatusView'], 'state' | 'reason' | 'since' | 'fresh'>;
@@ -43,7 +46,8 @@ type Node = Pick<Schemas['NodeView'], 'id' | 'name'> & {
 type Alarm = Pick<
   Schemas['AlarmView'],
   'id' | 'code' | 'message' | 'subject' | 'severity' | 'isOutage' | 'createdAt' | 'acknowledgedAt'
->;
+> &
+  Partial<Pick<Schemas['AlarmView'], 'affectedSites'>>;
 
 export interface Watched {
   readonly services: readonly Service[];
@@ -94,10 +98,23 @@ function groupByNode(rated: readonly Rated[], culprits: ReadonlyMap<string, stri
     .map((one) => {
       const dependents = one.ailing.kind === 'node' ? rated.filter((other) => isOf(one, other)) : [];
       const [worst = one] = [one, ...dependents].sort((a, b) => SEVERITY[b.ailing.state] - SEVERITY[a.ailing.state]);
-      const affected = dependents.map(({ ailing: { id, name } }) => ({ id, name }));
+      const affected = [
+        ...one.ailing.affected,
+        ...dependents.map(({ ailing: { id, name, kind } }) => ({ id, name, kind })),
+      ];
       const impact = Math.max(one.impact, ...dependents.map((other) => other.impact));
       return { ...one, impact, ailing: { ...one.ailing, affected, state: worst.ailing.state } };
     });
+}
+
+/** Lists the sites that an alarm names. `id` is that of the alarm or of its subject. */
+function listSites(alarms: readonly Alarm[], id: string): Pick<Problem, 'affected' | 'unnamedCount'> {
+  const alarm = alarms.find((one) => one.affectedSites && (one.id === id || one.subject.id === id));
+  const { sites = [], count = 0 } = alarm?.affectedSites ?? {};
+  return {
+    affected: sites.map((site) => ({ id: site.id, name: site.title, kind: 'site' })),
+    unnamedCount: count - sites.length,
+  };
 }
 
 /** Strips the name from the start of the reason, because the name is already shown next to it. */
@@ -135,7 +152,7 @@ export function listProblems({ services, nodes, alarms, redundancy }: Watched): 
   const rate = (ailing: Omit<Problem, 'affected' | 'alike'>, weight: number, load: number, isFresh = true): void => {
     if (ailing.state === 'up') return;
     const impact = SEVERITY[ailing.state] * weight + Math.min(LOAD_CAP, load);
-    rated.push({ ailing: { ...ailing, affected: [], alike: [] }, impact, weight, isFresh });
+    rated.push({ ailing: { ...ailing, ...listSites(alarms, ailing.id), alike: [] }, impact, weight, isFresh });
   };
   for (const service of services) {
     const { id, name, spec, status } = service;
