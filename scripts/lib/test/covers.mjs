@@ -28,6 +28,10 @@ export const E2E_COVERS = {
     ...manager('changes', 'platform/documentation'),
     ...cli('apply'),
   ],
+  'test/e2e/rules/one-answer.e2e-spec.ts': [
+    ...manager('monitoring', 'fleet/availability', 'fleet/node-reports', 'sites/core', 'storage/stores'),
+    ...manager('databases/status', 'mail/status'),
+  ],
   'test/e2e/setup': [
     ...manager('setup', 'manager-backup', 'cluster-recovery', 'doctor', 'installation'),
     'libs/installation',

@@ -58,7 +58,7 @@ export class SampleCluster {
 
   private constructor(
     readonly cluster: TestCluster,
-    private readonly nodes: readonly HandMachine[],
+    readonly nodes: HandMachine[],
     private readonly directory: string,
   ) {}
 
@@ -82,6 +82,10 @@ export class SampleCluster {
       throw new Error(`The sample objects were refused: ${err}`);
     }
     return sample;
+  }
+
+  async addNode(name: string, host: number, roles: readonly MachineRole[]): Promise<void> {
+    this.nodes.push(await joinNode(this.cluster, name, host, roles));
   }
 
   findNodeId(name: string): string {
