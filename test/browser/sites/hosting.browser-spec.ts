@@ -388,7 +388,9 @@ describe('a site', () => {
   it('is shown in red at the top of the dashboard when no node serves it, with a link to the list', async () => {
     webFault = 'nginx does not run';
     await tell();
-    await expect.poll(firstSite).toMatchObject({ status: { state: 'down' } });
+    await expect
+      .poll(firstSite)
+      .toMatchObject({ status: { state: 'down', nodes: [{ state: 'failed' }, { state: 'failed' }] } });
     await watch();
     await watch();
     await open('Dashboard');
@@ -400,7 +402,7 @@ describe('a site', () => {
     expect([state, parts.at(-1)]).toMatchObject(['down', { name: 'sites', state: 'down' }]);
     webFault = '';
     await tell();
-    await expect.poll(firstSite).toMatchObject({ status: { state: 'up' } });
+    await expect.poll(firstSite).toMatchObject({ status: { nodes: [{ state: 'serving' }, { state: 'serving' }] } });
     await watch();
     expect((await admin.get('/alarms')).text).not.toContain('site-state');
   });

@@ -134,50 +134,59 @@ export class PlayedDirector {
   }
 
   private report(): Partial<MachineReport> {
-    const services = this.state?.director?.virtualServices ?? [];
     return {
       agentVersion: RELEASE,
       appliedRevision: this.state?.revision ?? 0,
       schedulers: ['rr', 'wrr', 'lc', 'wlc', 'sh', 'mh'],
-      virtualServices: services.map(({ id, key, config, realServers }) => ({
-        id,
-        key,
-        config,
-        presence: 'ours',
-        counters: null,
-        pool: null,
-        realServers: realServers.map((server) => this.observed(server)),
-      })),
+      virtualServices: observeTable(this.state, ({ address }) => this.failing.has(address), this.connections),
     };
   }
+}
 
-  private observed(server: DirectorRealServer): ObservedRealServer {
-    const { id, address, port, config } = server;
-    const isDraining = server.adminState === 'drain';
-    const isFailing = this.failing.has(address);
-    const result = isFailing
-      ? { state: 'down' as const, reason: 'timed out' }
-      : { state: 'up' as const, reason: 'connected' };
-    const weight = isDraining || isFailing ? 0 : config.weight;
-    return {
-      id,
-      address,
-      port,
-      role: 'pool',
-      checks: [],
-      config: { ...config, weight },
-      health: { ...result, since: SINCE, consecutive: 3, lastLatencyMs: 1 },
-      causes: [
-        { stage: 'probe', text: `TCP to ${address} connected in 1 ms.`, since: SINCE },
-        { stage: 'weight', text: `The kernel gets weight ${weight}.`, since: SINCE },
-      ],
-      drain: isDraining
-        ? { mode: 'graceful', since: SINCE, pinnedClients: 0, endingPerMinute: null, emptyInSeconds: null }
-        : null,
-      activeConnections: this.connections.get(address) ?? 0,
-      inactiveConnections: 0,
-      persistentConnections: 0,
-      counters: null,
-    };
-  }
+/** Reports a director's document back as if the kernel had applied it. */
+export function observeTable(
+  document: MachineState | null | undefined,
+  isFailing: (server: DirectorRealServer) => boolean = () => false,
+  connections: ReadonlyMap<string, number> = new Map(),
+): MachineReport['virtualServices'] {
+  return (document?.director?.virtualServices ?? []).map(({ id, key, config, realServers }) => ({
+    id,
+    key,
+    config,
+    presence: 'ours',
+    counters: null,
+    pool: null,
+    realServers: realServers.map((server) =>
+      observeServer(server, isFailing(server), connections.get(server.address) ?? 0),
+    ),
+  }));
+}
+
+function observeServer(server: DirectorRealServer, isFailing: boolean, activeConnections: number): ObservedRealServer {
+  const { id, address, port, config } = server;
+  const isDraining = server.adminState === 'drain';
+  const result = isFailing
+    ? { state: 'down' as const, reason: 'timed out' }
+    : { state: 'up' as const, reason: 'connected' };
+  const weight = isDraining || isFailing ? 0 : config.weight;
+  return {
+    id,
+    address,
+    port,
+    role: 'pool',
+    checks: [],
+    config: { ...config, weight },
+    health: { ...result, since: SINCE, consecutive: 3, lastLatencyMs: 1 },
+    causes: [
+      { stage: 'probe', text: `TCP to ${address} connected in 1 ms.`, since: SINCE },
+      { stage: 'weight', text: `The kernel gets weight ${weight}.`, since: SINCE },
+    ],
+    drain: isDraining
+      ? { mode: 'graceful', since: SINCE, pinnedClients: 0, endingPerMinute: null, emptyInSeconds: null }
+      : null,
+    activeConnections,
+    inactiveConnections: 0,
+    persistentConnections: 0,
+    counters: null,
+  };
 }

@@ -24,6 +24,7 @@ import type { TestDatabase } from '../harness/database.js';
 import { eventually } from '../harness/eventually.js';
 import { HandMachine } from '../harness/hand-machine.js';
 import type { TestManager } from '../harness/manager.js';
+import { observeTable } from '../harness/played-director.js';
 import { queueTls } from '../harness/queue-tls.js';
 import type { Stores } from '../harness/stores.js';
 
@@ -133,7 +134,8 @@ const readyFor = ({ source, from }: ImportQuestion): ImportAnswer => ({
 async function report(words: Readonly<Record<string, Partial<MachineReport>>>): Promise<void> {
   const at = new Date().toISOString();
   for (const { machine, redis } of machines) {
-    const own = { at, agentVersion: '0.4.0', sections: SECTIONS, ...words[machine.name] };
+    const virtualServices = observeTable(told.get(machine.id));
+    const own = { at, agentVersion: '0.4.0', sections: SECTIONS, virtualServices, ...words[machine.name] };
     await machine.report(redis, machine.machineReport(own));
   }
   await eventually('all reports to be heard', 10_000, () => {

@@ -1,17 +1,17 @@
 import type { Redis } from 'ioredis';
 import { VERSION } from '#libs/config';
 import {
-  type DirectorVirtualService,
+  type DirectorRealServer,
   KNOWN_SECTIONS,
   type MachineReport,
   type MachineState,
-  type ObservedVirtualService,
   SERVED_ZONES_PATH,
   UPLOAD_PROTOCOLS,
 } from '#libs/contracts';
 import { listHashesOf } from '../../../../apps/manager/src/fleet/stored-documents/shared-list.js';
 import { newestDocuments } from '../../harness/documents.js';
 import type { HandMachine } from '../../harness/hand-machine.js';
+import { observeTable } from '../../harness/played-director.js';
 import type { SampleCluster } from '../support/sample-cluster.js';
 import { APP_SERVERS, ROOTLESS_SITE, Truth } from './faults.js';
 
@@ -63,13 +63,13 @@ export class PlayedNodes {
 
   private describe(node: PlayedNode): Partial<MachineReport> {
     const document = this.documents.get(node.machine.id);
-    const { sections = {}, director } = document ?? {};
+    const { sections = {} } = document ?? {};
     const isDnsBroken = this.truth.isBroken('dns');
     return {
       ...FACTS,
       appliedRevision: document?.revision ?? 0,
       addresses: node.addresses.map((own) => ({ ...own, device: 'eth0', mac: null, managed: false })),
-      virtualServices: director?.virtualServices.map((service) => this.describeService(service)) ?? [],
+      virtualServices: observeTable(document, (server) => this.failsCheck(server)),
       uploadServers: sections.uploads && UPLOAD_PROTOCOLS.map((protocol) => ({ protocol, fault: null })),
       nameServer: sections.dns && {
         isServing: !isDnsBroken,
@@ -83,33 +83,11 @@ export class PlayedNodes {
     };
   }
 
-  private describeService({ id, key, config, realServers }: DirectorVirtualService): ObservedVirtualService {
-    const port = key.kind === 'address' ? key.port : 0;
+  private failsCheck({ address, port }: DirectorRealServer): boolean {
+    const node = this.nodes.find(({ addresses }) => addresses.some((own) => own.address === address));
     const isBroken =
       port === 53 ? this.truth.isBroken('dns') : [80, 443].includes(port) && this.truth.isBroken('nginx');
-    const servers = realServers.map((server) => {
-      const node = this.nodes.find(({ addresses }) => addresses.some(({ address }) => address === server.address));
-      const isUp = node === undefined || (this.truth.isOn(node.machine.name) && !isBroken);
-      const result = isUp
-        ? ({ state: 'up', reason: 'connected' } as const)
-        : ({ state: 'down', reason: 'timed out' } as const);
-      return {
-        id: server.id,
-        address: server.address,
-        port: server.port,
-        role: 'pool' as const,
-        config: { ...server.config, weight: isUp ? server.config.weight : 0 },
-        health: { ...result, since: SINCE, consecutive: 3, lastLatencyMs: 1 },
-        checks: [],
-        causes: [],
-        drain: null,
-        counters: null,
-        activeConnections: 0,
-        inactiveConnections: 0,
-        persistentConnections: 0,
-      };
-    });
-    return { id, key, config, presence: 'ours', counters: null, pool: null, realServers: servers };
+    return node !== undefined && (isBroken || !this.truth.isOn(node.machine.name));
   }
 
   private describeStorage({ stores, mounts, sites }: Sections): Partial<MachineReport> {

@@ -108,8 +108,10 @@ export class ServedSites {
 }
 
 /** A site whose visitors get errors is down, even if the app servers do their part. */
-export const addOutage = (condition: SiteCondition, { state, reason }: SiteAvailabilityView): SiteCondition =>
-  state === 'down' && condition.state !== 'down' ? { ...condition, state, reason } : condition;
+export function addOutage(condition: SiteCondition, { state, reason }: SiteAvailabilityView): SiteCondition {
+  if (state !== 'down' || condition.state === 'down') return condition;
+  return { ...condition, state, reason: condition.state === 'up' ? reason : `${reason} ${condition.reason}` };
+}
 
 const OWNER_REASONS: Readonly<Record<ServingState, string>> = {
   serving: 'is served',
