@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { KINDS } from '../../../apps/cli/src/apply/kinds.js';
-import { listFields, listRequestDefaults, listVariantFields, PATCH_BODIES } from './support/api-fields.js';
+import { ACTIONS, UNTRIED_ACTIONS } from './support/actions.js';
+import {
+  listChangeRoutes,
+  listFields,
+  listRequestDefaults,
+  listVariantFields,
+  PATCH_BODIES,
+} from './support/api-fields.js';
 import { readSampleDocuments } from './support/sample-cluster.js';
 import { SPECIAL_FIELDS } from './support/special-fields.js';
 import { ROUTES_WITHOUT_SUBJECT, SUBJECTS } from './support/subjects.js';
@@ -10,6 +17,17 @@ describe('the rules', () => {
   it('cover every PATCH route', () => {
     const covered = [...SUBJECTS.map(({ route }) => route), ...Object.keys(ROUTES_WITHOUT_SUBJECT)];
     expect(covered.toSorted()).toEqual([...PATCH_BODIES.keys()].toSorted());
+  });
+
+  it('cover every other route that changes something', () => {
+    const ofKinds = SUBJECTS.filter(({ hasHistory }) => hasHistory).flatMap(({ route }) => [
+      `POST ${route.replace(/\/\{\w+\}$/, '')}`,
+      `DELETE ${route}`,
+    ]);
+    const tried = ACTIONS.flatMap(({ request, opposite }) => [request[0], opposite?.[0]]);
+    const routes = new Set(listChangeRoutes());
+    const untried = routes.difference(new Set([...ofKinds, ...tried]));
+    expect([...untried].toSorted()).toEqual([...UNTRIED_ACTIONS.keys()].toSorted());
   });
 
   it('have a sample of every kind of document', async () => {

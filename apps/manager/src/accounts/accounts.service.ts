@@ -15,6 +15,7 @@ import { SitesService } from '../sites/core/sites.service.js';
 import { SiteEntity } from '../sites/model/site.entity.js';
 import { accountApi, type AccountsQuery } from './account.dto.js';
 import { AccountStatuses } from './account-statuses.js';
+import { watchLogins } from './logins/restored-logins.js';
 import { AccountEntity, type AccountSpec, findPlan } from './model/account.js';
 import { readTotals } from './model/holdings.js';
 import { describeExcess } from './model/totals.js';
@@ -27,7 +28,7 @@ export class Accounts extends KindObjects<AccountEntity, Partial<AccountSpec>> {
     private readonly statuses: AccountStatuses,
     private readonly sites: SitesService,
   ) {
-    super(services, accountApi, { entity: AccountEntity, lock: 'hosting' });
+    super(services, accountApi, { entity: AccountEntity, lock: 'hosting', table: { guardRestore: watchLogins } });
   }
 
   override async views(rows: readonly AccountEntity[]): Promise<object[]> {

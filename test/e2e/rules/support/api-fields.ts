@@ -20,7 +20,12 @@ export interface Schema {
 
 interface Operation {
   readonly operationId: string;
-  readonly requestBody?: { readonly content: Record<string, { readonly schema: Schema }> };
+  readonly requestBody?: Message;
+  readonly responses: Record<string, Partial<Message>>;
+}
+
+interface Message {
+  readonly content: Record<string, { readonly schema: Schema }>;
 }
 
 /** A field of a request's body that has no fields of its own. A list counts as one field. */
@@ -58,6 +63,17 @@ export function resolveSchema({ $ref, allOf, ...own }: Schema): Schema {
   if (choices.length === 1) return { ...resolveSchema(choices[0]!), ...rest, nullable: true };
   if (!Array.isArray(type)) return own;
   return { ...rest, type: (type as string[]).find((one) => one !== 'null'), nullable: type.includes('null') };
+}
+
+/** The routes other than patches that answer with an operation and a revision, such as `POST /sites/bulk`. */
+export function listChangeRoutes(): string[] {
+  const isChange = ({ content }: Partial<Message>): boolean =>
+    resolveSchema(content?.['application/json']?.schema ?? {}).properties?.['impact'] !== undefined;
+  return Object.entries(paths).flatMap(([path, methods]) =>
+    ['post', 'put', 'delete']
+      .filter((method) => Object.values(methods[method]?.responses ?? {}).some(isChange))
+      .map((method) => `${method.toUpperCase()} ${path.replace('/api/v1', '')}`),
+  );
 }
 
 export function listFields(schema: Schema, name = ''): ApiField[] {

@@ -26,11 +26,11 @@ export interface ConfigurationTable {
   readonly unrestored?: readonly string[];
   /** The note for the user if a restore has left such a column unchanged. */
   readonly describeUnrestored?: (name: string) => string;
-  /** For settings whose earlier value could delete data. It is called before an undo, restore or rollback writes. */
+  /** For settings whose earlier value could delete data, or needs a note. It is called before an undo, restore or rollback writes. */
   readonly guardRestore?: (tx: EntityManager) => Promise<RestoreCorrection>;
 }
 
-/** Corrects the rows after they were restored. Returns a note for the user, or null if it changed nothing. */
+/** Corrects the rows after they were restored. Returns a note for the user, or null if there is nothing to say. */
 export type RestoreCorrection = () => Promise<string | null>;
 
 /** Metadata columns, which are not part of an object's body. */
