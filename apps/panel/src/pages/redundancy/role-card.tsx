@@ -69,7 +69,15 @@ function RoleFacts({
 export function RoleCard({ role, all }: { role: Role; all: readonly Role[] }): ReactElement {
   const [asked, setAsked] = useState<keyof typeof t.actions | null>(null);
   const dialog = { role, onClose: () => setAsked(null) };
-  const anchors = all.filter(({ groupId, staysWith }) => groupId !== role.groupId && staysWith === undefined);
+  const isAnchor = all.some(({ staysWith }) => staysWith?.roleId === role.id);
+  // Ties cannot form a chain, and a role must be able to follow its anchor to every node.
+  const anchors = all.filter(
+    ({ groupId, staysWith, candidates }) =>
+      !isAnchor &&
+      groupId !== role.groupId &&
+      staysWith === undefined &&
+      candidates.every(({ nodeId }) => role.candidates.some((own) => own.nodeId === nodeId)),
+  );
   const actions: (keyof typeof t.actions)[] = ['handover', 'drill', role.lock === null ? 'lock' : 'unlock'];
   if (role.staysWith !== undefined) actions.push('untie');
   else if (anchors.length > 0) actions.push('tie');
