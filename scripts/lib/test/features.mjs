@@ -76,7 +76,7 @@ export const INFRASTRUCTURE = {
   'apps/cli/src/commands': [],
   'apps/panel/src/pages': [],
   'test/e2e': ['api', 'harness', 'platform', 'releases', 'rules', 'setup'],
-  'test/browser': ['harness', 'panel'],
+  'test/browser': ['harness', 'panel', 'rules'],
   'test/scenarios': ['demonstration', 'panel', 'programs', 'runner', 'simulated', 'suites', 'support'],
 };
 

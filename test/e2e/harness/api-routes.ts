@@ -22,6 +22,7 @@ interface Schema {
 interface Operation {
   readonly 'x-required-scopes'?: readonly string[];
   readonly security?: readonly object[];
+  readonly parameters?: readonly { readonly name: string }[];
   readonly requestBody?: { readonly content: Record<string, { readonly schema: Schema }> };
   readonly responses: Record<string, object>;
 }
@@ -33,6 +34,7 @@ export interface ApiRoute {
   readonly path: string;
   readonly scopes: readonly string[];
   readonly isPublic: boolean;
+  readonly hasDryRun: boolean;
   /** An example body from the OpenAPI document. Undefined for routes without a body. */
   readonly example: unknown;
   readonly statuses: readonly number[];
@@ -55,6 +57,7 @@ export async function apiRoutes(): Promise<ApiRoute[]> {
           path,
           scopes: operation['x-required-scopes'] ?? [],
           isPublic: (operation.security ?? []).length === 0,
+          hasDryRun: (operation.parameters ?? []).some(({ name }) => name === 'dryRun'),
           example: body === undefined ? undefined : exampleOf(body, components.schemas),
           statuses: Object.keys(operation.responses).map(Number),
         };
