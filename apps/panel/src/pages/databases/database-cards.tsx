@@ -4,7 +4,7 @@ import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { kindOf } from '#libs/kinds';
 import { answerOf, api } from '../../api/client.js';
-import { grantedSite } from '../../api/hosting.js';
+import { siteToRevive } from '../../api/hosting.js';
 import { useMay } from '../../api/session.js';
 import { useTrackOperation } from '../../changes/changes.js';
 import { SiteObjectsCard } from '../../kinds/site-objects-card.js';
@@ -105,7 +105,7 @@ export function DatabaseCards({ site }: { site: Site }): ReactElement {
     <ActionButton
       key={what}
       scope="sites:write"
-      object={grantedSite(site)}
+      object={siteToRevive(site)}
       variant="link"
       size="sm"
       isDanger={what === 'purge'}
