@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { actingOnce } from './act-once.js';
 
 const message = (text: string, query = ''): Request =>
@@ -21,11 +21,24 @@ function startManager(lostAnswers = 0) {
   return { keys, send };
 }
 
+afterEach(() => void vi.useRealTimers());
+
 describe(actingOnce.name, () => {
   it('gives both clicks of a double click the one answer', async () => {
     const { send } = startManager();
     const answers = await Promise.all([send(message('Hello')), send(message('Hello'))]);
     expect(await Promise.all(answers.map((answer) => answer.json()))).toEqual([{ sent: 1 }, { sent: 1 }]);
+  });
+
+  it('acts once if the answer arrives between the two clicks', async () => {
+    const { send, keys } = startManager();
+    vi.useFakeTimers({ toFake: ['Date'] });
+    await send(message('Hello'));
+    vi.advanceTimersByTime(200);
+    expect(await (await send(message('Hello'))).json()).toEqual({ sent: 1 });
+    vi.advanceTimersByTime(1000);
+    await send(message('Hello'));
+    expect(keys.size).toBe(2);
   });
 
   it('repeats a request whose answer was lost with the same key', async () => {
@@ -41,7 +54,7 @@ describe(actingOnce.name, () => {
     expect(keys.size).toBe(2);
   });
 
-  it('acts again for another request, and for the same request after its answer', async () => {
+  it('acts again for another request, and for the same request after that one', async () => {
     const { send, keys } = startManager();
     await Promise.all([send(message('Hello')), send(message('Goodbye'))]);
     await send(message('Hello'));
