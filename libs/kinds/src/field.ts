@@ -43,6 +43,8 @@ export interface IntegerField extends ValueField {
   readonly unit?: 'seconds';
   /** If set, the value may be null, which is also its default. Flags and lists use this word for null. */
   readonly nullMeans?: string;
+  /** Says what a new object can get instead of the default. Its form then starts empty, and shows this text. */
+  readonly automatic?: string;
 }
 
 export interface BooleanField extends FieldBase {

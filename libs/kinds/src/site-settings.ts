@@ -53,7 +53,7 @@ export const SITE_SETTINGS = {
     isForNodes: false,
     isForOperators: false,
     flagGroup: 'Options',
-    dialog: null,
+    dialog: 'site',
   },
   quotaFiles: {
     type: 'integer',

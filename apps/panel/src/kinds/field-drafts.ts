@@ -10,9 +10,12 @@ export function textOfValue(value: unknown): string {
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
 }
 
+const isAutomatic = (field: Field): boolean => field.type === 'integer' && field.automatic !== undefined;
+
 /** The first contents of a form. `spec` is null for a new object. */
 export function draftOf(kind: Pick<Kind, 'fields'>, spec: object | null): Draft {
-  const initialOf = (field: Field): unknown => defaultOf(field) ?? (field.type === 'choice' ? field.choices[0] : '');
+  const initialOf = (field: Field): unknown =>
+    isAutomatic(field) ? '' : (defaultOf(field) ?? (field.type === 'choice' ? field.choices[0] : ''));
   return Object.fromEntries(
     fieldsOf(kind).map(([name, field]) => [
       name,
@@ -29,6 +32,7 @@ export function specOf(kind: Pick<Kind, 'fields'>, draft: Draft): Record<string,
 
 function valueOf(field: Field, text: string): unknown {
   if (field.type === 'secret') return text === '' ? undefined : text;
+  if (text.trim() === '' && isAutomatic(field)) return undefined;
   if (text.trim() === '') return 'nullMeans' in field ? null : (defaultOf(field) ?? '');
   if (field.type === 'boolean') return text === 'true';
   if (field.type === 'integer') return Number(text);

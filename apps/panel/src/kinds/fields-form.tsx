@@ -39,12 +39,14 @@ export function FieldInput({ name, field, value, isNew, siteId, onChange }: Inpu
       return <TextField {...common} placeholder={field.default ?? field.example} />;
     case 'integer': {
       const { min, max, unit, nullMeans = '' } = field;
+      const automatic = isNew ? field.automatic : undefined;
       return (
         <TextField
           {...common}
           label={unit === undefined ? label : t.inSeconds(label)}
           type="number"
-          placeholder={nullMeans}
+          help={automatic === undefined ? help : `${help} ${automatic}`}
+          placeholder={automatic === undefined ? String(field.default ?? nullMeans) : texts.rareSettings.automatic}
           min={min}
           max={max}
         />

@@ -10,6 +10,7 @@ import { texts } from '../texts/index.js';
 import { TextField } from '../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../ui/dialogs/form-dialog.js';
 import { MoreSettings } from '../ui/dialogs/more-settings.js';
+import { useTags } from '../ui/dialogs/use-tags.js';
 import { useToasts } from '../ui/toasts/toasts.js';
 import { toObjectName } from './object-name.js';
 
@@ -49,7 +50,8 @@ export function KindForm<Spec extends object>(props: KindFormProps<Spec>): React
   const { suggestedName } = props;
   const typedName = suggestedName === undefined ? name.trim() : toObjectName(name) || suggestedName;
   const body = { name: props.fixedName ?? typedName, spec };
-  const { dialog, patchOf } = useTwoEditors(present, body);
+  const [tags, tagsInput] = useTags(present);
+  const { dialog, patchOf } = useTwoEditors(present, { ...body, tags });
   const trackOperation = useTrackOperation();
   const toasts = useToasts();
   const client = objectClient(api, kind.path);
@@ -63,7 +65,9 @@ export function KindForm<Spec extends object>(props: KindFormProps<Spec>): React
       return answerOf(client.patch({ params, body: { ...patch.body, spec: { ...patch.body.spec, ...read } } }));
     }
     const params = { query };
-    return answerOf(client.create({ params, body: { site: siteId, name: body.name, spec: { ...spec, ...read } } }));
+    return answerOf(
+      client.create({ params, body: { site: siteId, name: body.name, tags, spec: { ...spec, ...read } } }),
+    );
   };
   return (
     <FormDialog
@@ -97,7 +101,12 @@ export function KindForm<Spec extends object>(props: KindFormProps<Spec>): React
         />
       )}
       {children}
-      {more !== undefined && <MoreSettings>{more}</MoreSettings>}
+      {(more ?? tagsInput) !== undefined && (
+        <MoreSettings>
+          {more}
+          {tagsInput}
+        </MoreSettings>
+      )}
     </FormDialog>
   );
 }

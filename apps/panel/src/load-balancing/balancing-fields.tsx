@@ -3,10 +3,24 @@ import type { ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../texts/index.js';
 import { Choice } from '../ui/dialogs/choices.js';
+import { ValueFields, type ValueInputs } from '../ui/dialogs/value-fields.js';
 import { type Balancing, findPolicy, persistenceOf, type Policy } from './inheritance.js';
 import { PersistenceChoice, SchedulerCards } from './scheduling-choices.js';
 
 const t = texts.policies;
+const rare = texts.rareSettings.balancing;
+
+const PERSISTENCE_INPUTS: ValueInputs = {
+  prefixLength: { ...rare.prefixLength, type: 'number', min: 1, max: 128 },
+  engine: {
+    ...rare.engine,
+    type: 'choice',
+    options: [
+      [null, rare.engines.address],
+      ['sip', rare.engines.sip],
+    ],
+  },
+};
 
 interface PolicyChoiceProps {
   readonly policies: readonly Policy[];
@@ -89,4 +103,14 @@ export function SchedulingFields({
       <PersistenceChoice value={persistenceOf(value, policy)} onChange={(persistence) => onChange({ persistence })} />
     </>
   );
+}
+
+interface PersistenceOptionsProps {
+  readonly value: Schemas['PersistenceSpec'];
+  readonly onChange: (value: Schemas['PersistenceSpec']) => void;
+}
+
+/** The settings of persistence besides its time. */
+export function PersistenceOptions(props: PersistenceOptionsProps): ReactElement {
+  return <ValueFields inputs={PERSISTENCE_INPUTS} pointer="/spec/persistence" {...props} />;
 }

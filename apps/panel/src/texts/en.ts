@@ -35,6 +35,7 @@ import { backups } from './en/backups.js';
 import { encodings } from './en/encodings.js';
 import { files } from './en/files.js';
 import { firewall } from './en/firewall.js';
+import { rareSettings } from './en/rare-settings.js';
 import { recovery } from './en/recovery.js';
 import { siteBackups } from './en/site-backups.js';
 import { siteComparison } from './en/site-comparison.js';
@@ -98,6 +99,7 @@ export const en = {
   nodeNetwork,
   overlay,
   ...people,
+  rareSettings,
   ...redundancy,
   ...rolling,
   ...twoServers,

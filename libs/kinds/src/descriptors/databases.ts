@@ -36,6 +36,7 @@ export const database = defineKind({
       min: 0,
       max: 100_000_000,
       default: 1024,
+      automatic: 'If empty, it is 1024, or a share of the remaining space if that is less.',
     },
   },
 });

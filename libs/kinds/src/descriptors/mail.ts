@@ -125,6 +125,7 @@ export const mailbox = defineKind({
       min: 0,
       max: 10_000_000,
       default: 1024,
+      automatic: 'If empty, it is 1024, unless a deleted mailbox with this address had another quota.',
       isColumn: true,
     },
     recipientsPerHour: {
@@ -134,6 +135,7 @@ export const mailbox = defineKind({
       min: 0,
       max: 1_000_000,
       default: 100,
+      automatic: 'If empty, it is 100, unless a deleted mailbox with this address had another limit.',
       isRare: true,
     },
     replyText: {

@@ -1,23 +1,36 @@
 import { FormSelect, FormSelectOption } from '@patternfly/react-core';
-import type { ReactElement } from 'react';
+import { useContext, type ReactElement } from 'react';
 import { texts } from '../../texts/index.js';
+import { faultAt, FaultsContext } from '../../ui/dialogs/faults.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
-import { CHECK_KINDS, isFormKind, KIND_FIELDS, type CheckDraft, type CheckField, type FormKind } from './checks.js';
+import { ValueFields } from '../../ui/dialogs/value-fields.js';
+import { Folded } from '../../ui/folded.js';
+import { listOptionInputs, REQUIRED_INPUTS } from './check-inputs.js';
+import {
+  CHECK_KINDS,
+  KIND_FIELDS,
+  type CheckDraft,
+  type CheckField,
+  readOptions,
+  type Check,
+  type CheckKind,
+  buildCheck,
+} from './checks.js';
 
 const t = texts.checks;
 const SECURITIES = ['none', 'implicit', 'starttls'] as const;
 
 /** What differs between the things that a health check can be applied to. */
 export interface CheckSubject {
-  /** The JSON pointer of its health settings. The form edits only the first check. */
+  /** The JSON pointer of its health settings.  */
   readonly pointer: string;
-  readonly kinds: readonly FormKind[];
+  readonly kinds: readonly CheckKind[];
   /** The label of the choice to have no check. */
   readonly none: string;
   readonly help: Readonly<Record<'none' | 'rise' | 'fall' | 'port', string>>;
 }
 
-const REAL_SERVERS: CheckSubject = {
+export const REAL_SERVERS: CheckSubject = {
   pointer: '/spec/health',
   kinds: CHECK_KINDS,
   none: t.kinds.none,
@@ -26,15 +39,27 @@ const REAL_SERVERS: CheckSubject = {
 
 interface CheckFormProps {
   readonly subject?: CheckSubject;
+  /** The index in the subject's list of checks. */
+  readonly place?: number;
   readonly draft: CheckDraft;
   readonly onChange: (draft: CheckDraft) => void;
 }
 
 /** Edits a health check: its kind, the request that it sends, its timing, and the rise and fall counts. */
-export function CheckForm({ draft, onChange, subject = REAL_SERVERS }: CheckFormProps): ReactElement {
-  const pointerTo = (field: string): string => `${subject.pointer}/checks/0/${field}`;
+export function CheckForm({ draft, onChange, subject = REAL_SERVERS, place = 0 }: CheckFormProps): ReactElement {
+  const pointer = `${subject.pointer}/checks/${place}`;
+  const pointerTo = (field: string): string => `${pointer}/${field}`;
   const set = (change: Partial<CheckDraft>): void => onChange({ ...draft, ...change });
   const { kind } = draft;
+  const [options, check] = [readOptions(draft), buildCheck(draft)];
+  const usesTls = kind === 'https' || (check !== null && 'security' in check && (check.security ?? 'none') !== 'none');
+  const optionInputs = kind === 'none' ? {} : listOptionInputs(kind, usesTls);
+  const faults = useContext(FaultsContext);
+  const bindOptions = {
+    pointer,
+    value: options,
+    onChange: (next: object) => set({ base: { ...next, kind } as Check }),
+  };
   return (
     <>
       <Field label={t.kind} help={kind === 'none' ? subject.help.none : t.help[kind]} pointer={pointerTo('kind')}>
@@ -43,7 +68,7 @@ export function CheckForm({ draft, onChange, subject = REAL_SERVERS }: CheckForm
             id={id}
             value={kind}
             aria-describedby={describedBy}
-            onChange={(_event, value) => set({ kind: isFormKind(value) ? value : 'none' })}
+            onChange={(_event, value) => set({ kind: subject.kinds.find((one) => one === value) ?? 'none' })}
           >
             <FormSelectOption value="none" label={subject.none} />
             {subject.kinds.map((one) => (
@@ -54,6 +79,7 @@ export function CheckForm({ draft, onChange, subject = REAL_SERVERS }: CheckForm
       </Field>
       {kind !== 'none' && (
         <>
+          <ValueFields inputs={REQUIRED_INPUTS[kind] ?? {}} {...bindOptions} />
           {KIND_FIELDS[kind].map((field) => (
             <KindField
               key={field}
@@ -109,6 +135,13 @@ export function CheckForm({ draft, onChange, subject = REAL_SERVERS }: CheckForm
               onChange={(port) => set({ port })}
             />
           </div>
+          <Folded
+            title={texts.rareSettings.check.title}
+            summary={texts.rareSettings.check.summary}
+            isFaulty={Object.keys(optionInputs).some((name) => faultAt(faults, pointerTo(name)) !== null)}
+          >
+            <ValueFields inputs={optionInputs} {...bindOptions} />
+          </Folded>
         </>
       )}
     </>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { buildCheck, toCheckDraft, isValidCheck, NO_CHECK } from './checks.js';
+import { buildCheck, toCheckDraft, isValidCheck, NO_CHECK, withoutSecrets } from './checks.js';
 
 describe('buildCheck', () => {
   it('returns null when no check is selected', () => expect(buildCheck(NO_CHECK)).toBeNull());
@@ -17,25 +17,36 @@ describe('buildCheck', () => {
     });
   });
 
-  it('keeps fields that the form does not show, and clears fields that were emptied', () => {
+  it('keeps the options, and leaves out fields that were emptied', () => {
     const check = { kind: 'http', name: 'front', method: 'HEAD', target: '/a', host: 'a.example', port: 81 } as const;
     const draft = toCheckDraft(check);
-    if (draft === null) throw new Error('no form');
     expect(buildCheck({ ...draft, fields: { target: '/b' } })).toMatchObject({
       kind: 'http',
       name: 'front',
       method: 'HEAD',
       target: '/b',
-      host: null,
+      host: undefined,
       port: 81,
     });
     expect(buildCheck({ ...draft, kind: 'icmp' })).not.toHaveProperty('method');
+    expect(buildCheck({ ...draft, kind: 'icmp' })).toHaveProperty('name', 'front');
+    expect(buildCheck({ ...draft, fields: {} })).toHaveProperty('target', undefined);
   });
 });
 
 describe('toCheckDraft', () => {
-  it('returns null for a kind of check that the form does not support', () => {
-    expect(toCheckDraft({ kind: 'program', argv: ['/bin/true'] })).toBeNull();
+  it('shows line breaks as escapes, which become line breaks again', () => {
+    const draft = toCheckDraft({ kind: 'tcp', send: 'GET a\\n\r\n' });
+    expect(draft.fields.send).toBe(String.raw`GET a\\n\r\n`);
+    expect(buildCheck(draft)).toHaveProperty('send', 'GET a\\n\r\n');
+  });
+});
+
+describe('withoutSecrets', () => {
+  it('leaves no password and no key in a draft', () => {
+    const draft = toCheckDraft({ kind: 'mysql', username: 'probe', password: 'hush', tls: { key: 'hush' } });
+    expect(JSON.stringify(withoutSecrets(draft))).toContain('probe');
+    expect(JSON.stringify(withoutSecrets(draft))).not.toContain('hush');
   });
 });
 

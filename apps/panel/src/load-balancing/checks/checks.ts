@@ -1,16 +1,16 @@
 import type { Schemas } from '#libs/api-client/browser';
+import { ESCAPED } from './check-notations.js';
 
-type Check = Schemas['HealthCheckSpec'];
+export type Check = Schemas['HealthCheckSpec'];
 export type CheckKind = Check['kind'];
 
-/** The check kinds that the form can edit. A check of any other kind is left unchanged. */
 export const CHECK_KINDS = [
   'tcp', 'http', 'https', 'icmp', 'udp', 'dns', 'smtp', 'imap', 'pop3', 'ftp', 'ldap', 'mysql', 'postgresql', 'redis', 'sip',
+  'radius', 'smpp', 'program', 'file',
 ] as const satisfies readonly CheckKind[]; // prettier-ignore
-export type FormKind = (typeof CHECK_KINDS)[number];
 
-/** The fields that are specific to each check kind, by their API names. */
-export const KIND_FIELDS: Readonly<Record<FormKind, readonly CheckField[]>> = {
+/** The main fields of each check kind, by their API names. The others are in `check-inputs.ts`. */
+export const KIND_FIELDS: Readonly<Record<CheckKind, readonly CheckField[]>> = {
   tcp: ['send', 'expect'],
   http: ['target', 'host', 'expect'],
   https: ['target', 'host', 'expect'],
@@ -26,19 +26,23 @@ export const KIND_FIELDS: Readonly<Record<FormKind, readonly CheckField[]>> = {
   postgresql: ['username', 'password'],
   redis: ['username', 'password'],
   sip: [],
+  radius: [],
+  smpp: [],
+  program: [],
+  file: ['expect'],
 };
 export type CheckField = 'target' | 'host' | 'expect' | 'send' | 'queryName' | 'security' | 'username' | 'password';
 
 /** The form state of a health check. Every value is the text that the user typed. */
 export interface CheckDraft {
-  readonly kind: FormKind | 'none';
+  readonly kind: CheckKind | 'none';
   readonly port: string;
   readonly intervalSeconds: string;
   readonly timeoutSeconds: string;
   readonly rise: string;
   readonly fall: string;
   readonly fields: Partial<Readonly<Record<CheckField, string>>>;
-  /** The check being edited, including the fields that the form does not show. Null for a new check. */
+  /** The check being edited, with the values of all other fields. Null for a new check. */
   readonly base: Check | null;
 }
 
@@ -56,15 +60,15 @@ export const NO_CHECK: CheckDraft = {
 const seconds = (milliseconds: number | undefined, otherwise: string): string =>
   milliseconds === undefined ? otherwise : String(milliseconds / 1000);
 
-export const isFormKind = (kind: string): kind is FormKind => CHECK_KINDS.some((known) => known === kind);
-
-/** Converts a check to form state. Returns null if the form cannot edit that kind of check. */
-export function toCheckDraft(check: Check): CheckDraft | null {
+export function toCheckDraft(check: Check): CheckDraft {
   const { kind } = check;
-  if (!isFormKind(kind)) return null;
   const values = check as unknown as Readonly<Record<string, unknown>>;
   const fields = Object.fromEntries(
-    KIND_FIELDS[kind].flatMap((field) => (typeof values[field] === 'string' ? [[field, values[field]]] : [])),
+    KIND_FIELDS[kind].flatMap((field) =>
+      typeof values[field] === 'string'
+        ? [[field, field === 'send' ? ESCAPED.format(values[field]) : values[field]]]
+        : [],
+    ),
   );
   return {
     kind,
@@ -78,19 +82,30 @@ export function toCheckDraft(check: Check): CheckDraft | null {
   };
 }
 
-/** Converts form state to a check, or to null for "no check". Fields that the form does not show keep their values. */
+/** The values besides the main fields. A check that gets another kind keeps those that all kinds have. */
+export function readOptions({ kind, base }: CheckDraft): Readonly<Record<string, unknown>> {
+  if (base === null) return {};
+  const { name, jitterPercent, sourceAddress, path } = base;
+  return base.kind === kind ? base : { name, jitterPercent, sourceAddress, path };
+}
+
+/** Converts form state to a check, or to null for "no check". */
 export function buildCheck(draft: CheckDraft): Check | null {
-  const { kind, base, fields } = draft;
+  const { kind, fields } = draft;
   if (kind === 'none') return null;
-  const kept: Partial<Check> = base?.kind === kind ? base : {};
-  // The API returns secrets as null. Leaving a secret out of the request keeps the stored value.
+  const kept = readOptions(draft);
+  // An emptied field is left out, so that it gets its default. For a secret, that keeps the stored value.
   const filled = Object.fromEntries(
-    KIND_FIELDS[kind].flatMap((field): [CheckField, string | null][] => {
+    KIND_FIELDS[kind].map((field) => {
       const text = fields[field] ?? '';
-      if (text !== '') return [[field, text]];
-      return field in kept && field !== 'security' && field !== 'target' ? [[field, null]] : [];
+      return [field, text === '' ? undefined : field === 'send' ? ESCAPED.parse(text) : text];
     }),
   );
+  const tls = kept['tls'] as Schemas['CheckTlsSpec'] | undefined;
+  // The stored key must go with its certificate, and only an empty text removes it.
+  const withoutKey = tls !== undefined &&
+    'certificate' in tls &&
+    tls.certificate === undefined && { tls: { ...tls, key: '' } };
   return {
     ...kept,
     kind,
@@ -100,6 +115,7 @@ export function buildCheck(draft: CheckDraft): Check | null {
     rise: Number(draft.rise),
     fall: Number(draft.fall),
     ...filled,
+    ...withoutKey,
   } as Check;
 }
 
@@ -112,3 +128,11 @@ const isDuration = (text: string): boolean => Number(text) > 0;
 export const isValidCheck = ({ kind, rise, fall, intervalSeconds, timeoutSeconds, port }: CheckDraft): boolean =>
   kind === 'none' ||
   (isCount(rise) && isCount(fall) && isDuration(intervalSeconds) && isDuration(timeoutSeconds) && /^\d*$/.test(port));
+
+/** For drafts that the browser stores. */
+export function withoutSecrets({ fields: { password: _password, ...fields }, base, ...draft }: CheckDraft): CheckDraft {
+  const json = JSON.stringify(base, (name, value: unknown) =>
+    ['password', 'secret', 'key'].includes(name) ? undefined : value,
+  );
+  return { ...draft, fields, base: JSON.parse(json) as Check | null };
+}

@@ -1,55 +1,52 @@
 import type { Schemas } from '#libs/api-client/browser';
-import { buildCheck, type CheckDraft } from '../checks/checks.js';
-import { buildPool, type PoolDraft } from '../checks/pool.js';
+import { isSame } from '../../changes/differences.js';
+import type { Health } from '../checks/health-form.js';
+import type { Pool } from '../checks/pool-form.js';
 import type { Balancing } from '../inheritance.js';
 
 type Spec = Schemas['VirtualServiceView']['spec'];
 type Setting = Spec['overrides'][number];
 
-/** The settings that a service can inherit, in the edit form. */
+/** The settings that a service can inherit, in the edit form. Null is inherited. */
 export interface InheritableDraft extends Balancing {
-  /** Null is inherited. `kept` is the service's own setting, which the user has not touched. */
-  readonly check: CheckDraft | 'kept' | null;
-  readonly pool: PoolDraft | 'kept' | null;
+  /** These two belong to the scheduler and the persistence, and are inherited with them. */
+  readonly schedulerFlags: Schemas['SchedulerFlag'][] | null;
+  readonly persistenceOptions: Schemas['PersistenceSpec'] | null;
+  readonly health: Health | null;
+  readonly pool: Pool | null;
 }
 
-export function toInheritableDraft({ policy, overrides, scheduler, persistence }: Spec): InheritableDraft {
-  const own = <T>(setting: Setting, value: T): T | null => (overrides.includes(setting) ? value : null);
+export function toInheritableDraft(spec: Spec): InheritableDraft {
+  const own = <T>(setting: Setting, value: T): T | null => (spec.overrides.includes(setting) ? value : null);
   return {
-    policy,
-    scheduler: own('scheduler', scheduler),
-    persistence: own('persistence', persistence?.timeoutSeconds ?? 0),
-    check: own('health', 'kept' as const),
-    pool: own('pool', 'kept' as const),
+    policy: spec.policy,
+    scheduler: own('scheduler', spec.scheduler),
+    schedulerFlags: own('scheduler', spec.schedulerFlags),
+    persistence: own('persistence', spec.persistence?.timeoutSeconds ?? 0),
+    persistenceOptions: own('persistence', spec.persistence),
+    health: own('health', spec.health),
+    pool: own('pool', spec.pool),
   };
 }
 
-/** Builds a patch that names only what the user has changed. `shown` has the settings that the form started from. */
-export function buildInheritableChanges(
-  draft: InheritableDraft,
-  spec: Spec,
-  shown: Pick<Spec, 'health' | 'pool'>,
-): Schemas['VirtualServiceSpecPatch'] {
+/** Builds a patch that names only what the user has changed. */
+export function buildInheritableChanges(draft: InheritableDraft, spec: Spec): Schemas['VirtualServiceSpecPatch'] {
   const opened = toInheritableDraft(spec);
-  const { policy, scheduler, persistence, check, pool } = draft;
-  const overrides = spec.overrides.filter((setting) => draft[setting === 'health' ? 'check' : setting] !== null);
-  const timeout = { ...spec.persistence, timeoutSeconds: persistence ?? 0 };
+  const isChanged = (...names: (keyof InheritableDraft)[]): boolean =>
+    names.some((name) => !isSame(draft[name], opened[name]));
+  const { policy, scheduler, schedulerFlags, persistence, persistenceOptions, health, pool } = draft;
+  const overrides = spec.overrides.filter((setting) => draft[setting] !== null);
   return {
-    ...(policy !== opened.policy && { policy }),
+    ...(isChanged('policy') && { policy }),
     // Without this list, another policy would clear all overrides.
-    ...((policy !== opened.policy || overrides.length < spec.overrides.length) && { overrides }),
-    ...(scheduler !== null && scheduler !== opened.scheduler && { scheduler }),
+    ...((isChanged('policy') || overrides.length < spec.overrides.length) && { overrides }),
+    ...(scheduler !== null &&
+      isChanged('scheduler', 'schedulerFlags') && { scheduler, ...(schedulerFlags !== null && { schedulerFlags }) }),
     ...(persistence !== null &&
-      persistence !== opened.persistence && { persistence: persistence === 0 ? null : timeout }),
-    ...(check !== null && check !== 'kept' && { health: withFirstCheck(shown.health, check) }),
-    ...(pool !== null && pool !== 'kept' && { pool: buildPool(pool, shown.pool) }),
+      isChanged('persistence', 'persistenceOptions') && {
+        persistence: persistence === 0 ? null : { ...persistenceOptions, timeoutSeconds: persistence },
+      }),
+    ...(health !== null && isChanged('health') && { health }),
+    ...(pool !== null && isChanged('pool') && { pool }),
   };
-}
-
-function withFirstCheck(
-  health: Spec['health'],
-  draft: CheckDraft,
-): NonNullable<Schemas['VirtualServiceSpecPatch']['health']> {
-  const first = buildCheck(draft);
-  return { ...health, checks: [...(first === null ? [] : [first]), ...health.checks.slice(1)] };
 }

@@ -1,18 +1,21 @@
 import { Checkbox, Tab, Tabs, TabTitleText } from '@patternfly/react-core';
 import { useState, type ReactElement } from 'react';
+import { changedOf } from '../../changes/differences.js';
 import { texts } from '../../texts/index.js';
+import { Ticks } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
-import { CheckForm } from '../checks/check-form.js';
-import { toCheckDraft, isValidCheck, NO_CHECK } from '../checks/checks.js';
 import { EditDialog } from '../../changes/edit-dialog.js';
 import type { Edit } from '../../changes/edits.js';
-import { PolicyChoice, SchedulingFields, SettingSource } from '../balancing-fields.js';
+import { MoreSettings } from '../../ui/dialogs/more-settings.js';
+import { useTags } from '../../ui/dialogs/use-tags.js';
+import { PolicyChoice, SettingSource } from '../balancing-fields.js';
+import { HealthForm } from '../checks/health-form.js';
 import { findPolicy } from '../inheritance.js';
 import { PoolForm } from '../checks/pool-form.js';
-import { isValidPool, toPoolDraft } from '../checks/pool.js';
-import { type Service, usePolicies } from '../queries.js';
+import { type Service, usePolicies, useNodes } from '../queries.js';
 import { splitList, parsePorts, formatPorts } from '../ports.js';
 import { buildInheritableChanges, type InheritableDraft, toInheritableDraft } from './service-changes.js';
+import { ServiceScheduling } from './service-scheduling.js';
 
 const t = texts.service;
 
@@ -32,19 +35,19 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
   const [isEnabled, setEnabled] = useState(spec.enabled);
   const [ports, setPorts] = useState(formatPorts(spec.ports ?? []));
   const [addresses, setAddresses] = useState((spec.addresses ?? []).join(', '));
+  const [onePacket, setOnePacket] = useState(spec.onePacket);
+  const [directorIds, setDirectorIds] = useState<readonly string[]>(spec.directorIds ?? []);
+  const directors = (useNodes().data?.items ?? []).filter(
+    ({ id, spec: { roles } }) => roles.includes('director') || directorIds.includes(id),
+  );
+  const [tags, tagsInput] = useTags(service);
   const [draft, setDraft] = useState(toInheritableDraft(spec));
   const change = (changed: Partial<InheritableDraft>): void => setDraft({ ...draft, ...changed });
   const policies = usePolicies().data?.items ?? [];
   const policy = findPolicy(policies, draft.policy);
   // An inherited setting shows the value of the policy that is selected now.
-  const shown = {
-    health: (spec.overrides.includes('health') && draft.check !== null ? null : policy?.spec.health) ?? spec.health,
-    pool: (spec.overrides.includes('pool') && draft.pool !== null ? null : policy?.spec.pool) ?? spec.pool,
-  };
-  const [first] = shown.health.checks;
-  const known = first === undefined ? NO_CHECK : toCheckDraft(first);
-  const check = draft.check === null || draft.check === 'kept' ? (known ?? NO_CHECK) : draft.check;
-  const pool = draft.pool === null || draft.pool === 'kept' ? toPoolDraft(shown.pool) : draft.pool;
+  const health = draft.health ?? policy?.spec.health ?? spec.health;
+  const pool = draft.pool ?? policy?.spec.pool ?? spec.pool;
   const { wrong } = parsePorts(ports);
   const hasOtherAddresses = addresses !== (spec.addresses ?? []).join(', ');
   const edit = (revision: number): Edit => {
@@ -54,13 +57,17 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
       id: service.id,
       revision,
       body: {
-        ...(name === service.name ? {} : { name }),
+        ...changedOf(service, { name, tags }),
         ...(hasOtherAddresses && { createAddress: true }),
         spec: {
-          ...(isEnabled === spec.enabled ? {} : { enabled: isEnabled }),
+          ...changedOf(spec, {
+            enabled: isEnabled,
+            onePacket,
+            directorIds: directorIds.length === 0 ? null : [...directorIds],
+          }),
           ...(ports === formatPorts(spec.ports ?? []) ? {} : { ports: parsePorts(ports).ports }),
           ...(hasOtherAddresses && { addresses: splitList(addresses) }),
-          ...buildInheritableChanges(draft, spec, shown),
+          ...buildInheritableChanges(draft, spec),
         },
       },
     };
@@ -69,7 +76,7 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
     <EditDialog
       title={t.editTitle(service.name)}
       submit={t.save}
-      isFit={name !== '' && wrong === null && isValidCheck(check) && isValidPool(pool)}
+      isFit={name !== '' && wrong === null}
       present={service}
       edit={edit}
       onClose={onClose}
@@ -106,12 +113,30 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
               isChecked={isEnabled}
               onChange={(_event, value) => setEnabled(value)}
             />
+            <MoreSettings>
+              <Ticks
+                {...texts.rareSettings.balancing.directors}
+                pointer="/spec/directorIds"
+                options={directors.map((node) => [node.id, node.name] as const)}
+                chosen={directorIds}
+                onChange={setDirectorIds}
+              />
+              {(spec.protocol === 'udp' || spec.kind !== 'address') && (
+                <Checkbox
+                  id="service-one-packet"
+                  {...texts.rareSettings.balancing.onePacket}
+                  isChecked={onePacket}
+                  onChange={(_event, isOn) => setOnePacket(isOn)}
+                />
+              )}
+              {tagsInput}
+            </MoreSettings>
           </div>
         </Tab>
         <Tab eventKey="policy" title={<TabTitleText>{t.tabs.policy}</TabTitleText>}>
           <div className="stack">
             <PolicyChoice policies={policies} value={draft.policy} onChange={(next) => change({ policy: next })} />
-            <SchedulingFields value={draft} policy={policy} onChange={change} />
+            <ServiceScheduling draft={draft} policy={policy} onChange={change} />
           </div>
         </Tab>
         <Tab eventKey="health" title={<TabTitleText>{t.tabs.health}</TabTitleText>}>
@@ -119,15 +144,10 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
             <SettingSource
               setting="health"
               policy={policy}
-              isOwn={draft.check !== null}
-              onInherit={() => change({ check: null })}
+              isOwn={draft.health !== null}
+              onInherit={() => change({ health: null })}
             />
-            {known === null ? (
-              <p>{t.unknownCheck}</p>
-            ) : (
-              <CheckForm draft={check} onChange={(next) => change({ check: next })} />
-            )}
-            {shown.health.checks.length > 1 && <p className="soft">{t.moreChecks(shown.health.checks.length - 1)}</p>}
+            <HealthForm value={health} onChange={(next) => change({ health: next })} />
           </div>
         </Tab>
         <Tab eventKey="pool" title={<TabTitleText>{t.tabs.pool}</TabTitleText>}>
@@ -138,7 +158,7 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
               isOwn={draft.pool !== null}
               onInherit={() => change({ pool: null })}
             />
-            <PoolForm draft={pool} onChange={(next) => change({ pool: next })} />
+            <PoolForm value={pool} onChange={(next) => change({ pool: next })} />
           </div>
         </Tab>
       </Tabs>

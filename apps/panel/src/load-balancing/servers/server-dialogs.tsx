@@ -4,14 +4,34 @@ import type { Schemas } from '#libs/api-client/browser';
 import { changedOf } from '../../changes/differences.js';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
+import { MoreSettings } from '../../ui/dialogs/more-settings.js';
+import { useTags } from '../../ui/dialogs/use-tags.js';
+import { toOptions, ValueFields, type ValueInputs } from '../../ui/dialogs/value-fields.js';
 import { DeleteDialog } from '../dialogs/delete-dialog.js';
 import { EditDialog } from '../../changes/edit-dialog.js';
 import type { Edit } from '../../changes/edits.js';
-import { endpointOf, useNodes, type Server, type Service } from '../queries.js';
+import { findPolicy } from '../inheritance.js';
+import { endpointOf, useNodes, type Server, type Service, usePolicies } from '../queries.js';
 
 const t = texts.servers;
 const METHODS = ['direct-routing', 'masquerading', 'tunneling'] as const;
 type Method = Schemas['ForwardingMethod'];
+const rare = texts.rareSettings.server;
+
+const TUNNEL_INPUTS: ValueInputs = {
+  type: { ...rare.type, type: 'choice', options: toOptions({ ipip: 'IP in IP', gue: 'GUE', gre: 'GRE' }) },
+  port: { ...rare.port, type: 'number', min: 0, max: 65_535, usual: 0 },
+  checksum: { ...rare.checksum, type: 'choice', options: toOptions(rare.checksums) },
+};
+
+const RARE_INPUTS: ValueInputs = {
+  checkPath: {
+    ...rare.checkPath,
+    type: 'choice',
+    options: [[null, rare.eachCheck], ...toOptions(texts.rareSettings.check.paths)],
+  },
+  drainMode: { ...rare.drainMode, type: 'choice', options: toOptions(rare.drainModes) },
+};
 
 export function MethodField({ value, onChange }: { value: Method; onChange: (value: Method) => void }): ReactElement {
   return (
@@ -41,11 +61,17 @@ interface ServerDialogProps {
 }
 
 export function EditServer({ service, server, onClose }: ServerDialogProps): ReactElement {
-  const { spec } = server;
+  // Only what differs from the server as it was opened is sent, so that another user's changes stay.
+  const [opened] = useState(server);
+  const { spec } = opened;
   const [weight, setWeight] = useState(String(spec.weight));
   const [upper, setUpper] = useState(String(spec.upperThreshold));
   const [lower, setLower] = useState(String(spec.lowerThreshold));
   const [method, setMethod] = useState<Method>(spec.forwardingMethod);
+  const [firstTunnel] = useState<Schemas['TunnelSpec']>(spec.tunnel ?? { type: 'ipip' });
+  const [tunnel, setTunnel] = useState(firstTunnel);
+  const [options, setOptions] = useState({ checkPath: spec.checkPath, drainMode: spec.drainMode });
+  const [tags, tagsInput] = useTags(opened);
   const edit = (revision: number): Edit => ({
     resource: 'real-server',
     action: 'update',
@@ -53,7 +79,10 @@ export function EditServer({ service, server, onClose }: ServerDialogProps): Rea
     revision,
     virtualServiceId: service.id,
     body: {
+      ...changedOf(opened, { tags }),
       spec: changedOf(spec, {
+        ...options,
+        ...(method === 'tunneling' && tunnel !== firstTunnel && { tunnel }),
         weight: Number(weight),
         upperThreshold: Number(upper),
         lowerThreshold: Number(lower),
@@ -99,6 +128,13 @@ export function EditServer({ service, server, onClose }: ServerDialogProps): Rea
         value={lower}
         onChange={setLower}
       />
+      <MoreSettings>
+        {method === 'tunneling' && (
+          <ValueFields inputs={TUNNEL_INPUTS} pointer="/spec/tunnel" value={tunnel} onChange={setTunnel} />
+        )}
+        <ValueFields inputs={RARE_INPUTS} pointer="/spec" value={options} onChange={setOptions} />
+        {tagsInput}
+      </MoreSettings>
     </EditDialog>
   );
 }
@@ -111,7 +147,9 @@ export function AddServer({ service, onClose }: Omit<ServerDialogProps, 'server'
   const [nodeId, setNodeId] = useState(OUTSIDE);
   const [address, setAddress] = useState('');
   const [weight, setWeight] = useState('1');
-  const [method, setMethod] = useState<Method>('direct-routing');
+  const [chosenMethod, setMethod] = useState<Method | null>(null);
+  const policy = findPolicy(usePolicies().data?.items ?? [], service.spec.policy);
+  const method = chosenMethod ?? policy?.spec.forwardingMethod ?? 'direct-routing';
   const [port, setPort] = useState('');
   const edit = (): Edit => ({
     resource: 'real-server',
@@ -148,6 +186,9 @@ export function AddServer({ service, onClose }: Omit<ServerDialogProps, 'server'
         <TextField label={t.address} pointer="/spec/address" value={address} onChange={setAddress} isRequired />
       )}
       <MethodField value={method} onChange={setMethod} />
+      {chosenMethod === null && method === policy?.spec.forwardingMethod && (
+        <p className="soft">{rare.methodOf(policy.name)}</p>
+      )}
       {method === 'masquerading' && (
         <TextField
           label={t.port}

@@ -113,7 +113,7 @@ export function withTemplate(
     ports: formatPorts(filled.ports ?? []),
     persistence: filled.persistence?.timeoutSeconds ?? null,
     isCheckChosen: false,
-    check: (check === null ? null : toCheckDraft(check)) ?? plain,
+    check: check === null ? plain : toCheckDraft(check),
   };
 }
 

@@ -1,3 +1,4 @@
+import { Checkbox } from '@patternfly/react-core';
 import { DatabaseIcon } from '@patternfly/react-icons';
 import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
@@ -74,6 +75,7 @@ export function ServiceForm({ present, onClose }: { present: Service | null; onC
     user: before?.external?.user ?? '',
     password: '',
   });
+  const [acceptsDataLoss, setAcceptsDataLoss] = useState(false);
   const nodes = (useQuery(nodesQuery).data?.items ?? []).map(({ id, name }) => [id, name] as const);
   const field = (key: keyof typeof draft, parent = '/spec') => ({
     value: draft[key],
@@ -90,9 +92,20 @@ export function ServiceForm({ present, onClose }: { present: Service | null; onC
           standbyNodeId: standbyNodeId || null,
           address: (needsAddress && address.trim()) || null,
           memoryMegabytes: Number(memoryMegabytes),
+          ...(acceptsDataLoss && { acceptsDataLoss }),
         };
+  const more =
+    present !== null && place === 'cluster' ? (
+      <Checkbox
+        id="accepts-data-loss"
+        label={texts.rareSettings.acceptsDataLoss.label}
+        description={texts.rareSettings.acceptsDataLoss.help}
+        isChecked={acceptsDataLoss}
+        onChange={(_event, isOn) => setAcceptsDataLoss(isOn)}
+      />
+    ) : undefined;
   return (
-    <KindForm kind={kind} words={t} present={present} spec={spec} isFit={nodeId !== ''} onClose={onClose}>
+    <KindForm kind={kind} words={t} present={present} spec={spec} isFit={nodeId !== ''} more={more} onClose={onClose}>
       {present === null && <Choice label={t.place} options={PLACES} value={place} onChange={setPlace} />}
       <Choice label={t.node} help={t.nodeHelp[place]} options={[['', t.choose], ...nodes]} {...field('nodeId')} />
       {place === 'cluster' ? (

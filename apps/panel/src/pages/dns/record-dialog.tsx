@@ -34,14 +34,17 @@ export function RecordDialog({ zone, action, onSaved, onClose }: RecordDialogPro
   const { dialog, seenIn } = useOtherEditor(zone);
   const trackOperation = useTrackOperation();
   const isRemoval = action.what === 'remove';
-  const withoutOld = ({ spec }: Zone): ZoneRecord[] =>
-    spec.records.filter(({ name, type, value }) => name !== old?.name || type !== old.type || value !== old.value);
-  // The record comes last, so that the API blames it, and not an older one, for a conflict.
-  const pointer = `/spec/records/${withoutOld(zone).length}`;
+  const isOld = ({ name, type, value }: ZoneRecord): boolean =>
+    name === old?.name && type === old.type && value === old.value;
+  // A new record comes last, so that the API blames it, and not an older one, for a conflict.
+  const findPlace = ({ spec: { records } }: Zone): number =>
+    records.some(isOld) ? records.findIndex(isOld) : records.length;
+  const pointer = `/spec/records/${findPlace(zone)}`;
   const save = (attempt: Attempt) => {
     const seen = seenIn(attempt);
     const { name, type, value } = record;
-    const records = [...withoutOld(seen), ...(isRemoval ? [] : [{ name, type, value, ttl: Number(ttl) }])];
+    const records = [...seen.spec.records];
+    records.splice(findPlace(seen), 1, ...(isRemoval ? [] : [{ name, type, value, ttl: Number(ttl) }]));
     const params = { path: { id: zone.id }, header: ifMatch(seen), query: { dryRun: attempt.dryRun } };
     return answerOf(api.PATCH('/api/v1/dns-zones/{id}', { params, body: { spec: { records } } }));
   };

@@ -9,6 +9,7 @@ import { useChanges, useTrackOperation } from '../../changes/changes.js';
 import { withinOf } from '../../changes/edit-dialog.js';
 import { isTakenElsewhere } from '../../changes/insistence.js';
 import { PolicyChoice, SchedulingFields, SettingSource } from '../../load-balancing/balancing-fields.js';
+import { withoutSecrets } from '../../load-balancing/checks/checks.js';
 import { findPolicy, persistenceOf, type Policy } from '../../load-balancing/inheritance.js';
 import { parsePorts } from '../../load-balancing/ports.js';
 import { usePolicies, useSchedulers, useTemplates, useVirtualIps } from '../../load-balancing/queries.js';
@@ -49,10 +50,7 @@ import { ProblemCard } from '../../ui/problem-card.js';
 const t = texts.wizard;
 
 /** Removes the check's password before the draft is stored in the browser. The user has to type it again. */
-function withoutSecret(draft: ServiceDraft): ServiceDraft {
-  const { password: _secret, ...fields } = draft.check.fields;
-  return { ...draft, check: { ...draft.check, fields } };
-}
+const withoutSecret = (draft: ServiceDraft): ServiceDraft => ({ ...draft, check: withoutSecrets(draft.check) });
 
 const describeEndpoint = (draft: ServiceDraft): string =>
   isByMark(draft)

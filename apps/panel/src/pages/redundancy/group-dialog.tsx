@@ -10,6 +10,7 @@ import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 import { usePreflight } from '../../ui/dialogs/preflight.js';
+import { useTags } from '../../ui/dialogs/use-tags.js';
 import { bodyOf, draftOf, findOwnAlias, type GroupDraft, isComplete, NEW_GROUP } from './group-draft.js';
 import { MemberFields, RuleFields } from './group-fields.js';
 import { Preflight } from './preflight.js';
@@ -23,7 +24,8 @@ export function GroupDialog({ present, onClose }: { present: Group | null; onClo
   const [draft, setDraft] = useState(present === null ? NEW_GROUP : draftOf(present));
   const [newNodeAddress, setNewNodeAddress] = useState('');
   const ownAlias = findOwnAlias(draft, useQuery(nodesQuery).data?.items ?? []);
-  const wanted = bodyOf(draft);
+  const [tags, tagsInput] = useTags(present);
+  const wanted = { ...bodyOf(draft), tags };
   const { dialog, patchOf } = useTwoEditors(present, wanted);
   const save = (attempt: Attempt) => {
     const query = { dryRun: attempt.dryRun, insistOnAddresses: attempt.over?.code === IN_USE };
@@ -92,6 +94,7 @@ export function GroupDialog({ present, onClose }: { present: Group | null; onClo
           onChange={(description) => change({ description })}
           pointer="/spec/description"
         />
+        {tagsInput}
       </MoreSettings>
       {preflight.answer}
     </FormDialog>

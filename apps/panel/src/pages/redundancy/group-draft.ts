@@ -1,20 +1,10 @@
 import type { Schemas } from '#libs/api-client/browser';
-import {
-  buildCheck,
-  type CheckDraft,
-  isValidCheck,
-  NO_CHECK,
-  toCheckDraft,
-} from '../../load-balancing/checks/checks.js';
 import { wordsIn } from '../../ui/typed.js';
 
 export type IdentityTextField = Exclude<keyof Schemas['IdentityView'], 'health'>;
 
 export interface IdentityDraft extends Readonly<Record<IdentityTextField, string>> {
-  /** The first health check. Null if the form cannot edit its kind. */
-  readonly check: CheckDraft | null;
-  /** The saved health settings. What the form does not show is sent back unchanged. */
-  readonly health?: Schemas['IdentityHealth'];
+  readonly health: Schemas['IdentityHealthSpec'];
   readonly warmUpSeconds: string;
 }
 
@@ -39,7 +29,7 @@ export const NEW_IDENTITY: IdentityDraft = {
   syncMinutes: '',
   store: '',
   priority: '100',
-  check: NO_CHECK,
+  health: { checks: [] },
   warmUpSeconds: '30',
 };
 export const NEW_GROUP: GroupDraft = {
@@ -65,7 +55,7 @@ export const draftOf = ({ name, spec }: Schemas['RedundancyGroupView']): GroupDr
     syncMinutes: String(one.syncMinutes ?? ''),
     store: one.store ?? '',
     priority: String(one.priority),
-    check: one.health?.checks[0] === undefined ? NO_CHECK : toCheckDraft(one.health.checks[0]),
+    health: one.health ?? NEW_IDENTITY.health,
     warmUpSeconds: one.health === undefined ? NEW_IDENTITY.warmUpSeconds : String(one.health.warmUpMs / 1000),
   })),
   stableSeconds: String(spec.stableSeconds),
@@ -73,8 +63,7 @@ export const draftOf = ({ name, spec }: Schemas['RedundancyGroupView']): GroupDr
 });
 
 export const isComplete = ({ name, identities }: GroupDraft): boolean =>
-  [name, ...identities.flatMap((one) => [one.name, one.nodeId, one.addresses])].every((text) => text.trim() !== '') &&
-  identities.every(({ check }) => check === null || isValidCheck(check));
+  [name, ...identities.flatMap((one) => [one.name, one.nodeId, one.addresses])].every((text) => text.trim() !== '');
 
 /** Finds an alias that is still an address of its regular node. That node needs a new address. */
 export function findOwnAlias(
@@ -90,12 +79,10 @@ export function findOwnAlias(
   return undefined;
 }
 
-function buildHealth({ check, health, warmUpSeconds }: IdentityDraft): Pick<Schemas['IdentityInput'], 'health'> {
-  const [saved = null, ...others] = health?.checks ?? [];
-  const checks = [check === null ? saved : buildCheck(check), ...others].filter((one) => one !== null);
-  if (checks.length === 0) return {};
+function buildHealth({ health, warmUpSeconds }: IdentityDraft): Pick<Schemas['IdentityInput'], 'health'> {
+  if (health.checks.length === 0) return {};
   const warmUp = warmUpSeconds === '' ? {} : { warmUpMs: Math.round(Number(warmUpSeconds) * 1000) };
-  return { health: { ...health, checks, ...warmUp } };
+  return { health: { ...health, ...warmUp } };
 }
 
 /**

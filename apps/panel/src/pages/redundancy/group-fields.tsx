@@ -3,18 +3,19 @@ import { useQuery } from '@tanstack/react-query';
 import type { ReactElement } from 'react';
 import { storesQuery } from '../../api/hosting.js';
 import { nodesQuery } from '../../api/machines.js';
-import { CheckForm } from '../../load-balancing/checks/check-form.js';
 import { CHECK_KINDS } from '../../load-balancing/checks/checks.js';
+import { ChecksForm, COMBINE_INPUT } from '../../load-balancing/checks/health-form.js';
 import { texts } from '../../texts/index.js';
 import { Choice, Ticks } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
+import { ValueFields } from '../../ui/dialogs/value-fields.js';
 import { CatalogueTicks } from './catalogue-ticks.js';
 import { type GroupDraft, type IdentityDraft, type IdentityTextField, NEW_IDENTITY } from './group-draft.js';
 
 const t = texts.redundancyGroups;
 const FALLBACKS = (['manual', 'automatic'] as const).map((one) => [one, t.fallbacks[one]] as const);
-// A ping would only reach the node itself.
-const IDENTITY_CHECK_KINDS = CHECK_KINDS.filter((kind) => kind !== 'icmp');
+// A ping would only reach the node itself, and programs and files belong to directors.
+const IDENTITY_CHECK_KINDS = CHECK_KINDS.filter((kind) => !['icmp', 'program', 'file'].includes(kind));
 
 interface FieldsProps {
   readonly draft: GroupDraft;
@@ -73,14 +74,20 @@ function IdentityFields({ draft: { identities }, change, identity, place }: Iden
       </div>
       <div className="stack below">
         <CatalogueTicks nodeId={identity.nodeId} value={identity.services} onChange={(services) => set({ services })} />
-        {identity.check !== null && (
-          <CheckForm
-            draft={identity.check}
-            subject={{ pointer: health, kinds: IDENTITY_CHECK_KINDS, none: t.noCheck, help: t.checkHelp }}
-            onChange={(check) => set({ check })}
+        <ChecksForm
+          checks={identity.health.checks}
+          subject={{ pointer: health, kinds: IDENTITY_CHECK_KINDS, none: t.noCheck, help: t.checkHelp }}
+          onChange={(checks) => set({ health: { ...identity.health, checks } })}
+        />
+        {identity.health.checks.length > 1 && (
+          <ValueFields
+            inputs={COMBINE_INPUT}
+            pointer={health}
+            value={identity.health}
+            onChange={(next) => set({ health: next })}
           />
         )}
-        {identity.check?.kind !== 'none' && (
+        {identity.health.checks.length > 0 && (
           <TextField
             label={t.warmUp}
             help={t.warmUpHelp}

@@ -14,9 +14,10 @@ import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
+import { useTags } from '../../ui/dialogs/use-tags.js';
 import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
-import { createSite, type NewSite, type SavedSite } from './new-site.js';
+import { useCreateSite, type NewSite, type SavedSite } from './new-site.js';
 import { Missing, useMissing } from './prerequisites.js';
 import { useSiteSettings } from './use-site-settings.js';
 import { DEFAULT_WORDPRESS, isComplete, WordpressFields, type WordpressChoice } from './wordpress/wordpress.js';
@@ -53,6 +54,9 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
   const [wordpress, setWordpress] = useState<WordpressChoice | null>(null);
   const hasDatabase = extras.hasDatabase || wordpress !== null;
   const [account, setAccount] = useState(site?.spec.account ?? '');
+  const [name, setName] = useState('');
+  const [tags, tagsInput] = useTags(site);
+  const createSite = useCreateSite();
   const [store, setStore] = useState('');
   const [virtualIp, setVirtualIp] = useState(site?.spec.virtualIp ?? '');
   // A user who only has a grant for this site may not change the quota or the virtual IP, because those settings affect
@@ -77,11 +81,15 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
     ...(mayShare ? { account: account.trim() || null } : {}),
     ...(mayShare && virtualIp !== '' ? { virtualIp } : {}),
   };
-  const { dialog, patchOf } = useTwoEditors(site, { spec: common });
+  const { dialog, patchOf } = useTwoEditors(site, { tags, spec: common });
   const save = async (attempt: Attempt): Promise<SavedSite> => {
     if (site === null)
       return createSite(
-        { spec: { ...common, ...(store === '' ? {} : { store }) } },
+        {
+          ...(name.trim() !== '' && { name: name.trim() }),
+          tags,
+          spec: { ...common, ...(store === '' ? {} : { store }) },
+        },
         { ...extras, hasDatabase, wordpress },
         attempt.dryRun,
       );
@@ -175,6 +183,9 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
       <MoreSettings>
         {settings.switches}
         {settings.inputs}
+        {site === null && mayShare && (
+          <TextField {...texts.rareSettings.site.name} pointer="/name" value={name} onChange={setName} />
+        )}
         {mayShare && (
           <TextField
             label={texts.accounts.siteAccount}
@@ -205,9 +216,10 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
             options={optionsOf(
               t.firstIp,
               addresses.filter(({ spec }) => spec.purpose === 'virtual-ip').map(({ spec }) => spec.address),
-            )}
+            ).filter(([address]) => site === null || address !== '')}
           />
         )}
+        {tagsInput}
       </MoreSettings>
     </FormDialog>
   );

@@ -10,7 +10,7 @@ import { TextField } from '../../ui/dialogs/field.js';
 import { Ticks } from '../../ui/dialogs/choices.js';
 import { countIn, textOf } from '../../ui/typed.js';
 import { DialectFields, PresetFields } from './provider-fields.js';
-import { draftOf, isFitTransport, transportOf, type TransportDraft } from './transport-draft.js';
+import { draftOf, isFitTransport, transportOf, type TransportDraft, buildTransportChanges } from './transport-draft.js';
 import { HttpFields, ModemFields, ReceiptFields, SmppAnswerFields, SmppFields } from './transport-fields.js';
 
 type Link = Schemas['SmsLinkView'];
@@ -21,7 +21,8 @@ const AT = '/spec/transport';
 /** Creates or edits an outgoing SMS link: its transport, and the nodes that may hold it. */
 export function LinkForm({ present, onClose }: { present: Link | null; onClose: () => void }): ReactElement {
   const spec = present?.spec;
-  const [draft, setDraft] = useState(draftOf(spec?.transport));
+  const [opened] = useState(draftOf(spec?.transport));
+  const [draft, setDraft] = useState(opened);
   const [nodeIds, setNodeIds] = useState<readonly string[]>(spec?.nodeIds ?? []);
   const [isManual, setManual] = useState(spec?.takeover === 'manual');
   const [bindsAlone, setBindsAlone] = useState(spec?.bindsAlone ?? false);
@@ -36,7 +37,7 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
   const isNew = spec?.transport.kind !== draft.kind;
   const hasWindow = draft.kind === 'smpp' || draft.kind === 'http';
   const wanted: Schemas['SmsLinkSpec'] = {
-    transport: transportOf(draft),
+    transport: present === null ? transportOf(draft) : buildTransportChanges(opened, draft),
     nodeIds: [...nodeIds],
     takeover: isManual ? 'manual' : 'automatic',
     enabled: isEnabled,
@@ -163,6 +164,18 @@ export function LinkForm({ present, onClose }: { present: Link | null; onClose: 
       {draft.kind === 'http' && <HttpFields draft={draft} isNew={isNew} set={set} />}
       {draft.kind === 'http' && <ReceiptFields draft={draft} isNew={!draftOf(spec?.transport).hasReceipts} set={set} />}
       {draft.kind === 'modem' && <ModemFields draft={draft} isNew={isNew} set={set} />}
+      {draft.kind === 'loopback' && (
+        <TextField
+          label={texts.rareSettings.loopbackDelay}
+          type="number"
+          min={0}
+          max={60_000}
+          placeholder="0"
+          value={draft.delayMs}
+          onChange={(delayMs) => set({ delayMs })}
+          pointer={`${AT}/delayMs`}
+        />
+      )}
     </KindForm>
   );
 }

@@ -8,15 +8,8 @@ import { kindOf } from '#libs/kinds';
 import { smsGroupsQuery } from '../../api/sms.js';
 import { KindForm } from '../../kinds/kind-form.js';
 import { KindPage } from '../../kinds/kind-page.js';
-import { CheckForm } from '../../load-balancing/checks/check-form.js';
-import {
-  buildCheck,
-  CHECK_KINDS,
-  type CheckDraft,
-  isValidCheck,
-  NO_CHECK,
-  toCheckDraft,
-} from '../../load-balancing/checks/checks.js';
+import { CHECK_KINDS, type Check } from '../../load-balancing/checks/checks.js';
+import { ChecksForm } from '../../load-balancing/checks/health-form.js';
 import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
@@ -25,7 +18,8 @@ import { healthColumn } from '../../ui/table/common-columns.js';
 
 type Monitor = Schemas['SmsMonitorView'];
 const t = texts.smsMonitors;
-const PING: CheckDraft = { ...NO_CHECK, kind: 'icmp', intervalSeconds: '10' };
+const PING: Check = { kind: 'icmp', intervalMs: 10_000 };
+const KINDS = CHECK_KINDS.filter((kind) => kind !== 'program' && kind !== 'file');
 
 const COLUMNS: readonly Column<Monitor>[] = [
   { heading: t.name, value: ({ name }) => name, cell: ({ name }) => <strong>{name}</strong> },
@@ -44,22 +38,19 @@ function MonitorForm({
   groups: readonly string[];
   onClose: () => void;
 }): ReactElement {
-  const [saved = null, ...others] = present?.spec.checks ?? [];
   const [host, setHost] = useState(present?.spec.host ?? '');
   const [chosen, setGroup] = useState(present?.spec.group);
   const [sender, setSender] = useState(present?.spec.sender ?? 'Directorate');
   const [enabled, setEnabled] = useState(present?.spec.enabled ?? true);
-  // Null if the form cannot edit this kind of check.
-  const [check, setCheck] = useState(saved === null ? PING : toCheckDraft(saved));
+  const [checks, setChecks] = useState<Check[]>(present?.spec.checks ?? [PING]);
   const group = chosen ?? groups[0] ?? '';
-  const checks = [check === null ? saved : buildCheck(check), ...others].filter((one) => one !== null);
   return (
     <KindForm<Schemas['SmsMonitorSpec']>
       kind={kindOf('sms-monitor')}
       words={t}
       present={present}
       spec={{ host: host.trim(), group, sender, enabled, checks }}
-      isFit={host.trim() !== '' && checks.length > 0 && (check === null || isValidCheck(check))}
+      isFit={host.trim() !== '' && checks.length > 0}
       onClose={onClose}
       more={
         <>
@@ -88,13 +79,11 @@ function MonitorForm({
         onChange={setGroup}
         pointer="/spec/group"
       />
-      {check !== null && (
-        <CheckForm
-          draft={check}
-          subject={{ pointer: '/spec', kinds: CHECK_KINDS, none: t.noCheck, help: t.checkHelp }}
-          onChange={setCheck}
-        />
-      )}
+      <ChecksForm
+        checks={checks}
+        subject={{ pointer: '/spec', kinds: KINDS, none: t.noCheck, help: t.checkHelp }}
+        onChange={setChecks}
+      />
     </KindForm>
   );
 }

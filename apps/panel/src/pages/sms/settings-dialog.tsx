@@ -9,13 +9,29 @@ import { texts } from '../../texts/index.js';
 import { Choice } from '../../ui/dialogs/choices.js';
 import { TextField } from '../../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../../ui/dialogs/form-dialog.js';
+import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 import { PemField } from '../../ui/dialogs/pem-field.js';
+import { ValueFields, type ValueInputs } from '../../ui/dialogs/value-fields.js';
 
 type Settings = Schemas['SmsSettingsView'];
 const t = texts.smsSettings;
 const URGENCIES = ['urgent', 'normal', 'bulk'] as const;
 const RULES = (['resend', 'await-receipt', 'ask'] as const).map((rule) => [rule, t.rules[rule]] as const);
 const PUNCTUATIONS = (['keep', 'simplify'] as const).map((one) => [one, t.punctuations[one]] as const);
+
+const { host, port, from, ...mailWords } = texts.rareSettings.smsMail;
+const MAIL_INPUTS: ValueInputs = {
+  mail: {
+    ...mailWords,
+    type: 'group',
+    initial: { host: '', port: 25, from: '' },
+    inputs: {
+      host: { ...host, type: 'text' },
+      port: { ...port, type: 'number', min: 1, max: 65_535 },
+      from: { ...from, type: 'text' },
+    },
+  },
+};
 
 function SettingsForm({ settings, onClose }: { settings: Settings; onClose: () => void }): ReactElement {
   const { spec } = settings;
@@ -26,8 +42,10 @@ function SettingsForm({ settings, onClose }: { settings: Settings; onClose: () =
   const [doubt, setDoubt] = useState(spec.doubt);
   const [chain, setChain] = useState(spec.certificate?.chain ?? '');
   const [key, setKey] = useState('');
+  const [rare, setRare] = useState({ mail: spec.mail });
   const trackOperation = useTrackOperation();
   const wanted = {
+    ...rare,
     country: country.trim() === '' ? null : country.trim().toUpperCase(),
     validityMinutes: Number(validity),
     keepDays: Number(keep),
@@ -97,6 +115,9 @@ function SettingsForm({ settings, onClose }: { settings: Settings; onClose: () =
           onChange={setKey}
         />
       )}
+      <MoreSettings>
+        <ValueFields inputs={MAIL_INPUTS} pointer="/spec" value={rare} onChange={setRare} />
+      </MoreSettings>
     </FormDialog>
   );
 }

@@ -1,4 +1,5 @@
 import type { Schemas } from '#libs/api-client/browser';
+import { changedOf } from '../../changes/differences.js';
 import { countIn, textOf, wordsIn } from '../../ui/typed.js';
 import { buildDialect, type DialectDraft, toDialectDraft } from './smpp-dialect.js';
 
@@ -43,7 +44,10 @@ export interface TransportDraft {
   readonly devices: string;
   readonly driver: 'at' | 'gammu';
   readonly perSimDay: string;
-  /** The password, secret or PIN, depending on the kind of transport. An empty field keeps the stored value. */
+  /** The PINs that the user has entered, by device. */
+  readonly pins: Readonly<Record<string, string>>;
+  readonly delayMs: string;
+  /** The password or secret, depending on the kind of transport. An empty field keeps the stored value. */
   readonly secret: string;
 }
 
@@ -66,6 +70,8 @@ const EMPTY: TransportDraft = {
   idPointer: '',
   devices: '',
   secret: '',
+  pins: {},
+  delayMs: '',
   driver: 'at',
   perSimDay: '',
   answer: { stateField: '', accepted: '', retry: '', refused: '', statePattern: '', idPattern: '' },
@@ -123,7 +129,7 @@ export function draftOf(transport: Shown | undefined): TransportDraft {
     const devices = transport.devices.map(({ path }) => path).join(', ');
     return { ...EMPTY, kind, devices, driver: transport.driver ?? 'at', perSimDay: textOf(transport.partsPerSimDay) };
   }
-  return { ...EMPTY, kind };
+  return { ...EMPTY, kind, delayMs: String(transport.delayMs) };
 }
 
 function answerDraft({ answer }: Extract<Shown, { kind: 'http' }>): TransportDraft['answer'] {
@@ -217,10 +223,25 @@ export function transportOf(draft: TransportDraft): Written {
     };
   }
   if (kind === 'modem') {
-    const devices = wordsIn(draft.devices).map((path) => ({ path, ...(secret === '' ? {} : { pin: secret }) }));
+    const devices = wordsIn(draft.devices).map((path) => ({
+      path,
+      ...(draft.pins[path] ? { pin: draft.pins[path] } : {}),
+    }));
     return { kind, devices, driver: draft.driver, partsPerSimDay: countIn(draft.perSimDay) };
   }
-  return { kind };
+  return { kind, delayMs: countIn(draft.delayMs) ?? 0 };
+}
+
+/** Like `transportOf`, but with only the fields that the user has changed in a saved transport of the same kind. */
+export function buildTransportChanges(opened: TransportDraft, draft: TransportDraft): Written {
+  const [before, now] = [transportOf(opened), transportOf(draft)];
+  if (before.kind !== now.kind) return now;
+  const changed = changedOf<Written>(before, now);
+  const receipts = 'receipts' in changed &&
+    'receipts' in before &&
+    before.receipts &&
+    changed.receipts && { receipts: changedOf(before.receipts, changed.receipts) };
+  return { ...changed, ...receipts, kind: now.kind } as Written;
 }
 
 const headersIn = (text: string): { name: string; value: string }[] =>

@@ -3,6 +3,7 @@ import type { ReactElement } from 'react';
 import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { Choice } from '../../ui/dialogs/choices.js';
+import { wordsIn } from '../../ui/typed.js';
 import { ANSWER_FIELDS, type TransportDraft } from './transport-draft.js';
 
 const t = texts.smsLinks;
@@ -217,15 +218,18 @@ export function ModemFields({ draft, isNew, set }: TransportFieldsProps): ReactE
         placeholder="/dev/ttyUSB0"
         isRequired
       />
-      <TextField
-        label={t.pin}
-        type="password"
-        autoComplete="new-password"
-        value={draft.secret}
-        onChange={(secret) => set({ secret })}
-        pointer={`${AT}/devices/0/pin`}
-        {...(isNew ? {} : { help: t.keep })}
-      />
+      {wordsIn(draft.devices).map((path, place, all) => (
+        <TextField
+          key={place}
+          label={all.length === 1 ? t.pin : texts.rareSettings.pinOf(path)}
+          type="password"
+          autoComplete="new-password"
+          value={draft.pins[path] ?? ''}
+          onChange={(pin) => set({ pins: { ...draft.pins, [path]: pin } })}
+          pointer={`${AT}/devices/${place}/pin`}
+          {...(isNew ? {} : { help: t.keep })}
+        />
+      ))}
       <Choice label={t.driver} value={draft.driver} options={DRIVERS} onChange={(driver) => set({ driver })} />
       <TextField
         label={t.perSimDay}

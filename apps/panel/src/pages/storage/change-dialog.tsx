@@ -10,6 +10,7 @@ import { TextField } from '../../ui/dialogs/field.js';
 import { type Attempt } from '../../ui/dialogs/form-dialog.js';
 import { bytesIn } from '../../ui/space.js';
 import { useToasts } from '../../ui/toasts/toasts.js';
+import { EditStoreDialog } from './edit-dialog.js';
 import { MoveDialog } from './moves/move-dialog.js';
 import { ReturnDialog } from './moves/return-dialog.js';
 import { ReplicaDialog } from './replica-dialog.js';
@@ -18,14 +19,24 @@ const t = texts.storage;
 const GIB = 1024 ** 3;
 
 export interface AskedStore {
-  readonly what: 'grow' | 'quotas' | 'default' | 'replicate' | 'unreplicate' | 'move' | 'stay' | 'return' | 'remove';
+  readonly what:
+    | 'edit'
+    | 'grow'
+    | 'quotas'
+    | 'default'
+    | 'replicate'
+    | 'unreplicate'
+    | 'move'
+    | 'stay'
+    | 'return'
+    | 'remove';
   readonly store: Schemas['StoreView'];
 }
 
 /** Shows the form or confirmation dialog for one action on an existing store. */
 export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClose: () => void }): ReactElement {
   const { id, name, spec } = asked.store;
-  const [sizeGib, setSizeGib] = useState(String(Math.ceil((spec.sizeBytes ?? 0) / GIB)));
+  const [sizeGib, setSizeGib] = useState(String((spec.sizeBytes ?? 0) / GIB));
   const [quotaPath, setQuotaPath] = useState(spec.quotaPath ?? spec.path ?? '');
   const sizeBytes = bytesIn(sizeGib);
   const queries = useQueryClient();
@@ -47,6 +58,8 @@ export function StoreChangeDialog({ asked, onClose }: { asked: AskedStore; onClo
     },
   };
   switch (asked.what) {
+    case 'edit':
+      return <EditStoreDialog store={asked.store} onDone={common.onDone} onClose={onClose} />;
     case 'grow':
       return (
         <ConfirmDialog

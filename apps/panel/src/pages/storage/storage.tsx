@@ -103,6 +103,7 @@ function StoreCard({ store, setAsked }: { store: Store; setAsked: (asked: AskedS
     ...(needs === null ? {} : { tooltipProps: { content: needs } }),
   });
   const items = [
+    item(texts.kinds.edit, 'edit'),
     ...(spec.sizeBytes === null ? [] : [item(t.grow, 'grow')]),
     ...(spec.kind === 'external' ? [item(t.quotas.edit, 'quotas')] : []),
     ...(spec.isDefault ? [] : [item(t.makeDefault, 'default')]),
@@ -129,6 +130,7 @@ function StoreCard({ store, setAsked }: { store: Store; setAsked: (asked: AskedS
         </CardTitle>
       </CardHeader>
       <CardBody>
+        {spec.description !== '' && <p className="above">{spec.description}</p>}
         <p className="soft above">{status.availability.reason || status.reason}</p>
         {totalBytes !== null && (
           <Usage

@@ -16,7 +16,7 @@ const t = texts.secret;
 interface SecretDialogProps {
   readonly title: string;
   readonly why: string;
-  /** The values to copy, by label. */
+  /** The values to copy, by label. A value is empty if its answer was lost, because no repeated answer has it. */
   readonly secrets: Readonly<Record<string, string>>;
   /** Shown before the secrets, such as where to use them. */
   readonly above?: ReactNode;
@@ -46,9 +46,13 @@ export function SecretDialog({ title, why, secrets, above, onClose, children }: 
           {above}
           {Object.entries(secrets).map(([label, value]) => (
             <FormGroup key={label} label={label}>
-              <ClipboardCopy isReadOnly isCode hoverTip={t.copy} clickTip={t.copied} textAriaLabel={label}>
-                {value}
-              </ClipboardCopy>
+              {value === '' ? (
+                <p>{texts.rareSettings.lostSecret}</p>
+              ) : (
+                <ClipboardCopy isReadOnly isCode hoverTip={t.copy} clickTip={t.copied} textAriaLabel={label}>
+                  {value}
+                </ClipboardCopy>
+              )}
             </FormGroup>
           ))}
           {children}

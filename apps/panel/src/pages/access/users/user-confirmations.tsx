@@ -1,5 +1,5 @@
 import { useQuery } from '@tanstack/react-query';
-import type { ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import { problemFrom, type Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
 import { ifMatch } from '../../../api/outdated.js';
@@ -42,8 +42,8 @@ interface PasswordProps extends Omit<Props, 'onDone'> {
 }
 
 export function NewOneTimePassword({ user, onClose, onMade }: PasswordProps): ReactElement {
+  const [password] = useState(oneTimePassword);
   const send = async (): Promise<NewCredentials> => {
-    const password = oneTimePassword();
     await answerOf(api.PATCH('/api/v1/users/{id}', { params: ofUser(user), body: { password } }));
     return { name: user.name, password };
   };

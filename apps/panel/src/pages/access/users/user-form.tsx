@@ -7,6 +7,8 @@ import { useTwoEditors } from '../../../changes/two-editors.js';
 import { texts } from '../../../texts/index.js';
 import { TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../../../ui/dialogs/form-dialog.js';
+import { MoreSettings } from '../../../ui/dialogs/more-settings.js';
+import { useTags } from '../../../ui/dialogs/use-tags.js';
 import { oneTimePassword } from '../../../ui/secret/one-time-password.js';
 
 type User = Schemas['UserView'];
@@ -54,16 +56,17 @@ export function AddUser({ onClose, onMade }: AddUserProps): ReactElement {
   const [displayName, setDisplayName] = useState('');
   const [role, setRole] = useState<Role>('viewer');
   const [email, setEmail] = useState('');
-  const add = (password: string, dryRun: boolean): Promise<unknown> =>
+  // A request that is repeated after a lost answer must have the same password.
+  const [password] = useState(oneTimePassword);
+  const add = (dryRun: boolean): Promise<unknown> =>
     answerOf(
       api.POST('/api/v1/users', {
         params: { query: { dryRun } },
-        body: { name, password, spec: { role, displayName, email } },
+        body: { name, password, spec: { role, displayName, ...(role === 'customer' && { email }) } },
       }),
     );
   const send = async (): Promise<NewCredentials> => {
-    const password = oneTimePassword();
-    await add(password, false);
+    await add(false);
     await queries.invalidateQueries({ queryKey: ['users'] });
     return { name, password };
   };
@@ -73,7 +76,7 @@ export function AddUser({ onClose, onMade }: AddUserProps): ReactElement {
       submit={t.create}
       isFit={name !== ''}
       send={send}
-      trial={() => add(oneTimePassword(), true)}
+      trial={() => add(true)}
       onClose={onClose}
       onDone={onMade}
     >
@@ -104,7 +107,10 @@ export function EditUser({ user, onClose, onSaved }: EditUserProps): ReactElemen
   const [role, setRole] = useState<Role>(user.spec.role);
   const [email, setEmail] = useState(user.spec.email);
   const [mayRotateTokens, setMayRotateTokens] = useState(user.spec.mayRotateTokens);
-  const { dialog, patchOf } = useTwoEditors(user, { spec: { displayName, role, email, mayRotateTokens } });
+  const [account, setAccount] = useState(user.spec.account ?? '');
+  const [tags, tagsInput] = useTags(user);
+  const spec = { displayName, role, email, mayRotateTokens, account: account.trim() || null };
+  const { dialog, patchOf } = useTwoEditors(user, { tags, spec });
   const send = (attempt: Attempt): Promise<User> => answerOf(api.PATCH('/api/v1/users/{id}', { ...patchOf(attempt) }));
   return (
     <FormDialog
@@ -125,6 +131,17 @@ export function EditUser({ user, onClose, onSaved }: EditUserProps): ReactElemen
         isChecked={mayRotateTokens}
         onChange={(_event, isChecked) => setMayRotateTokens(isChecked)}
       />
+      <MoreSettings>
+        {(role === 'customer' || account !== '') && (
+          <TextField
+            {...texts.rareSettings.userAccount}
+            pointer="/spec/account"
+            value={account}
+            onChange={setAccount}
+          />
+        )}
+        {tagsInput}
+      </MoreSettings>
     </FormDialog>
   );
 }

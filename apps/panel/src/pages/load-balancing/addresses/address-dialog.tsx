@@ -10,6 +10,8 @@ import { useTwoEditors } from '../../../changes/two-editors.js';
 import { texts } from '../../../texts/index.js';
 import { Field, TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../../../ui/dialogs/form-dialog.js';
+import { MoreSettings } from '../../../ui/dialogs/more-settings.js';
+import { useTags } from '../../../ui/dialogs/use-tags.js';
 
 const t = texts.addresses;
 
@@ -54,6 +56,7 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
   const [publicAddress, setPublicAddress] = useState(present?.spec.publicAddress ?? '');
   const [pairedWith, setPairedWith] = useState(present?.spec.pairedWith ?? '');
   const [nodeId, setNodeId] = useState(present?.spec.nodeId ?? '');
+  const [tags, tagsInput] = useTags(present);
   const { data } = useQuery(nodesQuery);
   const trackOperation = useTrackOperation();
   const directors = (data?.items ?? []).filter(({ spec }) => spec.roles.includes('director'));
@@ -67,18 +70,20 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
     preferredDirectorId: directorId === '' || nodeId !== '' ? null : directorId,
     ...(length.trim() === '' ? {} : { prefixLength: Number(length) }),
   };
-  const { dialog, patchOf } = useTwoEditors(present, { spec: settings });
+  const { dialog, patchOf } = useTwoEditors(present, { tags, spec: settings });
   const save = (attempt: Attempt) => {
     if (present !== null) return answerOf(api.PATCH('/api/v1/addresses/{id}', { ...patchOf(attempt) }));
     const query = { dryRun: attempt.dryRun, insistOnAddresses: attempt.over !== null };
-    return answerOf(api.POST('/api/v1/addresses', { params: { query }, body: { spec: { address: ip, ...settings } } }));
+    return answerOf(
+      api.POST('/api/v1/addresses', { params: { query }, body: { tags, spec: { address: ip, ...settings } } }),
+    );
   };
   return (
     <FormDialog
       title={present === null ? t.addTitle : t.editTitle(address)}
       about={texts.addresses.emptyWhy}
       submit={t.save}
-      isFit={address.trim() !== ''}
+      isFit={address.trim() !== '' && (present === null || prefix !== '')}
       send={save}
       trial={save}
       insist={{ codes: ['address-in-use'], text: texts.wizard.useAnyway, only: isTakenElsewhere }}
@@ -103,11 +108,12 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
         type="number"
         min={1}
         max={128}
+        isRequired={present !== null}
         value={prefix}
         onChange={setPrefix}
         pointer="/spec/prefixLength"
       />
-      {present?.spec.nodeId !== null && (
+      {present === null && (
         <NodeChoice
           label={t.node}
           help={t.nodeHelp}
@@ -146,6 +152,7 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
         />
       )}
       <TextField label={t.description} value={description} onChange={setDescription} pointer="/spec/description" />
+      <MoreSettings>{tagsInput}</MoreSettings>
     </FormDialog>
   );
 }

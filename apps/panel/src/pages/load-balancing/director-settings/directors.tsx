@@ -7,6 +7,8 @@ import { texts } from '../../../texts/index.js';
 import { ActionButton } from '../../../ui/action-button.js';
 import { FaultsContext, faultsOf } from '../../../ui/dialogs/faults.js';
 import { Field, TextField } from '../../../ui/dialogs/field.js';
+import { MoreSettings } from '../../../ui/dialogs/more-settings.js';
+import { ValueFields, type ValueInputs } from '../../../ui/dialogs/value-fields.js';
 import { Loaded } from '../../../ui/page.js';
 import { Writable } from '../../../ui/writable.js';
 import { Failover } from './failover.js';
@@ -77,6 +79,14 @@ function Timeouts({ view }: { view: View }): ReactElement {
   );
 }
 
+const { sync } = texts.rareSettings;
+const DAEMON_INPUTS: ValueInputs = {
+  group: { ...sync.group, type: 'text', usual: '224.0.0.81' },
+  port: { ...sync.port, type: 'number', min: 1, max: 65_535, usual: 8848 },
+  ttl: { ...sync.ttl, type: 'number', min: 1, max: 255, usual: 1 },
+  maxLength: { ...sync.maxLength, type: 'number', min: 1, max: 65_507 },
+};
+
 interface DaemonFieldsProps {
   readonly daemon: Daemon;
   readonly index: number;
@@ -86,36 +96,43 @@ interface DaemonFieldsProps {
 
 function DaemonFields({ daemon, index, onChange, onDrop }: DaemonFieldsProps): ReactElement {
   return (
-    <div className="toolbar" role="group" aria-label={`${t.sync} ${index + 1}`}>
-      <Field label={t.syncState}>
-        {({ id }) => (
-          <FormSelect
-            id={id}
-            value={daemon.state}
-            onChange={(_event, value) => onChange({ ...daemon, state: value === 'backup' ? 'backup' : 'master' })}
-          >
-            <FormSelectOption value="master" label="master" />
-            <FormSelectOption value="backup" label="backup" />
-          </FormSelect>
-        )}
-      </Field>
-      <TextField
-        label={t.syncInterface}
-        pointer={`/spec/sync/${index}/interface`}
-        value={daemon.interface}
-        placeholder="eth0"
-        onChange={(value) => onChange({ ...daemon, interface: value })}
-      />
-      <TextField
-        label={t.syncId}
-        pointer={`/spec/sync/${index}/syncId`}
-        type="number"
-        min={0}
-        max={255}
-        value={String(daemon.syncId ?? 0)}
-        onChange={(value) => onChange({ ...daemon, syncId: Number(value) })}
-      />
-      <Button variant="plain" icon={<TimesIcon />} aria-label={t.syncDrop(daemon.state)} onClick={onDrop} />
+    <div role="group" aria-label={`${t.sync} ${index + 1}`}>
+      <div className="toolbar">
+        <Field label={t.syncState}>
+          {({ id }) => (
+            <FormSelect
+              id={id}
+              value={daemon.state}
+              onChange={(_event, value) => onChange({ ...daemon, state: value === 'backup' ? 'backup' : 'master' })}
+            >
+              <FormSelectOption value="master" label="master" />
+              <FormSelectOption value="backup" label="backup" />
+            </FormSelect>
+          )}
+        </Field>
+        <TextField
+          label={t.syncInterface}
+          pointer={`/spec/sync/${index}/interface`}
+          value={daemon.interface}
+          placeholder="eth0"
+          onChange={(value) => onChange({ ...daemon, interface: value })}
+        />
+        <TextField
+          label={t.syncId}
+          pointer={`/spec/sync/${index}/syncId`}
+          type="number"
+          min={0}
+          max={255}
+          value={String(daemon.syncId ?? 0)}
+          onChange={(value) => onChange({ ...daemon, syncId: Number(value) })}
+        />
+        <Button variant="plain" icon={<TimesIcon />} aria-label={t.syncDrop(daemon.state)} onClick={onDrop} />
+      </div>
+      <MoreSettings>
+        <div className="fields">
+          <ValueFields inputs={DAEMON_INPUTS} pointer={`/spec/sync/${index}`} value={daemon} onChange={onChange} />
+        </div>
+      </MoreSettings>
     </div>
   );
 }

@@ -1,7 +1,7 @@
 import { Alert, Card, CardBody, CardTitle, Content, Label, Switch } from '@patternfly/react-core';
 import { Table, Tbody, Td, Th, Thead, Tr } from '@patternfly/react-table';
 import { queryOptions, useMutation, useQuery, useQueryClient } from '@tanstack/react-query';
-import type { ReactElement } from 'react';
+import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
 import { useRight } from '../../../api/rights.js';
@@ -12,6 +12,7 @@ import { ProblemCard } from '../../../ui/problem-card.js';
 import { Ago } from '../../../ui/time.js';
 import { useToasts } from '../../../ui/toasts/toasts.js';
 import { useChangeDirectorSettings } from './use-director-settings.js';
+import { VrrpDialog } from './vrrp-dialog.js';
 
 type Group = Schemas['SharedVirtualIpsView'];
 type Director = Schemas['FailoverDirectorView'];
@@ -155,6 +156,7 @@ export function Failover({ settings }: { settings: Schemas['DirectorSettingsView
   const queries = useQueryClient();
   const { needs } = useRight('services:write');
   const change = useChangeDirectorSettings(settings, false, () => void queries.invalidateQueries({ queryKey: KEY }));
+  const [isEditing, setEditing] = useState(false);
   const isOn = settings.spec.failover?.isEnabled ?? false;
   return (
     <Card className="above">
@@ -180,6 +182,14 @@ export function Failover({ settings }: { settings: Schemas['DirectorSettingsView
               />
             </div>
           ))}
+        {isOn && (
+          <div className="below">
+            <ActionButton scope="services:write" variant="link" isInline onClick={() => setEditing(true)}>
+              {texts.rareSettings.vrrp.title}
+            </ActionButton>
+          </div>
+        )}
+        {isEditing && <VrrpDialog settings={settings} onClose={() => setEditing(false)} />}
         {change.error !== null && <ProblemCard error={change.error} />}
         {isOn && (
           <Loaded query={failover}>

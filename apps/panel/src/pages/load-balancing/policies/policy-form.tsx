@@ -4,13 +4,14 @@ import { useState, type ReactElement, type ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../../api/client.js';
 import { useTwoEditors } from '../../../changes/two-editors.js';
-import { CheckForm } from '../../../load-balancing/checks/check-form.js';
-import { buildCheck, toCheckDraft, isValidCheck, NO_CHECK } from '../../../load-balancing/checks/checks.js';
-import { PoolForm } from '../../../load-balancing/checks/pool-form.js';
-import { isValidPool, NO_RULES, toPoolDraft, buildPool } from '../../../load-balancing/checks/pool.js';
+import { PersistenceOptions } from '../../../load-balancing/balancing-fields.js';
+import { type Health, HealthForm } from '../../../load-balancing/checks/health-form.js';
+import { PoolForm, type Pool } from '../../../load-balancing/checks/pool-form.js';
 import { texts } from '../../../texts/index.js';
 import { Field, TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../../../ui/dialogs/form-dialog.js';
+import { MoreSettings } from '../../../ui/dialogs/more-settings.js';
+import { useTags } from '../../../ui/dialogs/use-tags.js';
 import { span } from '../../../ui/time.js';
 
 type Policy = Schemas['PolicyView'];
@@ -130,17 +131,6 @@ function MethodChoice({
   );
 }
 
-/** Builds the persistence settings to send. Only the timeout changes; the prefix length and engine are kept. */
-function persistenceOf(seconds: number, present: Policy['spec']['persistence']): Schemas['PersistenceSpec'] | null {
-  if (seconds === 0) return null;
-  const { prefixLength = null, engine = null } = present ?? {};
-  return {
-    timeoutSeconds: seconds,
-    ...(prefixLength === null ? {} : { prefixLength }),
-    ...(engine === null ? {} : { engine }),
-  };
-}
-
 interface PartProps {
   readonly id: string;
   readonly label: string;
@@ -177,47 +167,52 @@ export function PolicyForm({ policy, onClose, onDone }: PolicyFormProps): ReactE
   const [description, setDescription] = useState(policy?.spec.description ?? '');
   const [scheduler, setScheduler] = useState<Scheduler>(policy?.spec.scheduler ?? 'wlc');
   const [flags, setFlags] = useState<readonly Flag[]>(policy?.spec.schedulerFlags ?? []);
+  const [persistenceOptions, setPersistenceOptions] = useState<Schemas['PersistenceSpec']>(
+    policy?.spec.persistence ?? {},
+  );
   const [seconds, setSeconds] = useState(policy?.spec.persistence?.timeoutSeconds ?? 0);
   const [method, setMethod] = useState<Method | null>(policy?.spec.forwardingMethod ?? null);
-  const health = policy?.spec.health ?? null;
-  const [firstCheck] = health?.checks ?? [];
-  const knownCheck = firstCheck === undefined ? NO_CHECK : toCheckDraft(firstCheck);
   const [tab, setTab] = useState<string | number>('balancing');
-  const [hasChecks, setHasChecks] = useState(health !== null);
-  const [check, setCheck] = useState(knownCheck ?? NO_CHECK);
+  const [hasChecks, setHasChecks] = useState((policy?.spec.health ?? null) !== null);
+  const [health, setHealth] = useState<Health>(policy?.spec.health ?? {});
   const [hasPool, setHasPool] = useState((policy?.spec.pool ?? null) !== null);
-  const [pool, setPool] = useState(toPoolDraft(policy?.spec.pool ?? NO_RULES));
-  const made = knownCheck === null ? firstCheck : (buildCheck(check) ?? undefined);
-  const checks = [...(made === undefined ? [] : [made]), ...(health?.checks.slice(1) ?? [])];
-  const persistence = persistenceOf(seconds, policy?.spec.persistence ?? null);
+  const [pool, setPool] = useState<Pool>(policy?.spec.pool ?? {});
+  const [tags, tagsInput] = useTags(policy);
   const spec: Schemas['PolicySpecPatch'] = {
     description,
     scheduler,
     schedulerFlags: [...flags],
-    persistence,
+    persistence: seconds === 0 ? null : { ...persistenceOptions, timeoutSeconds: seconds },
     forwardingMethod: method,
-    health: hasChecks ? { ...health, checks } : null,
-    pool: hasPool ? buildPool(pool, policy?.spec.pool ?? NO_RULES) : null,
+    health: hasChecks ? health : null,
+    pool: hasPool ? pool : null,
   };
-  const { dialog, patchOf } = useTwoEditors(policy, { spec });
+  const { dialog, patchOf } = useTwoEditors(policy, { name, tags, spec });
   const save = (attempt: Attempt): Promise<PolicyChange> =>
     policy === null
-      ? answerOf(api.POST('/api/v1/policies', { params: { query: { dryRun: attempt.dryRun } }, body: { name, spec } }))
+      ? answerOf(
+          api.POST('/api/v1/policies', { params: { query: { dryRun: attempt.dryRun } }, body: { name, tags, spec } }),
+        )
       : answerOf(api.PATCH('/api/v1/policies/{id}', { ...patchOf(attempt) }));
   return (
     <FormDialog
       title={policy === null ? t.createTitle : t.editTitle(policy.name)}
       submit={policy === null ? t.create : t.save}
-      isFit={name !== '' && (!hasChecks || isValidCheck(check)) && (!hasPool || isValidPool(pool))}
+      isFit={name !== ''}
       send={save}
       trial={save}
       onClose={onClose}
       onDone={onDone}
       {...(policy === null ? {} : { about: t.touches(policy.status.virtualServices.length), ...dialog })}
     >
-      {policy === null && (
-        <TextField label={t.name} pointer="/name" value={name} onChange={setName} isRequired autoFocus />
-      )}
+      <TextField
+        label={t.name}
+        pointer="/name"
+        value={name}
+        onChange={setName}
+        isRequired
+        autoFocus={policy === null}
+      />
       <TextField label={t.description} pointer="/spec/description" value={description} onChange={setDescription} />
       <Tabs activeKey={tab} onSelect={(_event, key) => setTab(key)} aria-label={t.parts}>
         <Tab eventKey="balancing" title={<TabTitleText>{t.balancing}</TabTitleText>}>
@@ -232,21 +227,20 @@ export function PolicyForm({ policy, onClose, onDone }: PolicyFormProps): ReactE
             />
             <PersistenceChoice seconds={seconds} onChange={setSeconds} />
             <MethodChoice method={method} onChange={setMethod} />
+            <MoreSettings>
+              {seconds > 0 && <PersistenceOptions value={persistenceOptions} onChange={setPersistenceOptions} />}
+              {tagsInput}
+            </MoreSettings>
           </div>
         </Tab>
         <Tab eventKey="health" title={<TabTitleText>{texts.service.tabs.health}</TabTitleText>}>
           <Part id="policy-checks" label={t.saysChecks} isOn={hasChecks} onSwitch={setHasChecks}>
-            {knownCheck === null ? (
-              <p>{texts.service.unknownCheck}</p>
-            ) : (
-              <CheckForm draft={check} onChange={setCheck} />
-            )}
-            {checks.length > 1 && <p className="soft">{texts.service.moreChecks(checks.length - 1)}</p>}
+            <HealthForm value={health} onChange={setHealth} />
           </Part>
         </Tab>
         <Tab eventKey="pool" title={<TabTitleText>{texts.service.tabs.pool}</TabTitleText>}>
           <Part id="policy-pool" label={t.saysPool} isOn={hasPool} onSwitch={setHasPool}>
-            <PoolForm draft={pool} onChange={setPool} />
+            <PoolForm value={pool} onChange={setPool} />
           </Part>
         </Tab>
       </Tabs>

@@ -6,6 +6,8 @@ import { texts } from '../../../texts/index.js';
 import { Ticks } from '../../../ui/dialogs/choices.js';
 import { TextField } from '../../../ui/dialogs/field.js';
 import { FormDialog, type Attempt } from '../../../ui/dialogs/form-dialog.js';
+import { MoreSettings } from '../../../ui/dialogs/more-settings.js';
+import { useTags } from '../../../ui/dialogs/use-tags.js';
 import { EVENT_TYPES, SEVERITIES, type EventType, type Severity } from '../events/event-kinds.js';
 
 type Webhook = Schemas['WebhookView'];
@@ -26,11 +28,15 @@ export function WebhookForm({ webhook, onClose, onDone }: WebhookFormProps): Rea
   const [url, setUrl] = useState(webhook?.spec.url ?? '');
   const [eventTypes, setTypes] = useState<readonly EventType[]>(webhook?.spec.eventTypes ?? []);
   const [severities, setSeverities] = useState<readonly Severity[]>(webhook?.spec.severities ?? []);
-  const spec = { url, eventTypes: [...eventTypes], severities: [...severities] };
-  const { dialog, patchOf } = useTwoEditors(webhook, { spec });
+  const [subjectId, setSubjectId] = useState(webhook?.spec.subjectId ?? '');
+  const [tags, tagsInput] = useTags(webhook);
+  const spec = { url, subjectId: subjectId.trim() || null, eventTypes: [...eventTypes], severities: [...severities] };
+  const { dialog, patchOf } = useTwoEditors(webhook, { tags, spec });
   const save = (attempt: Attempt): Promise<Webhook | NewWebhook> =>
     webhook === null
-      ? answerOf(api.POST('/api/v1/webhooks', { params: { query: { dryRun: attempt.dryRun } }, body: { name, spec } }))
+      ? answerOf(
+          api.POST('/api/v1/webhooks', { params: { query: { dryRun: attempt.dryRun } }, body: { name, tags, spec } }),
+        )
       : answerOf(api.PATCH('/api/v1/webhooks/{id}', { ...patchOf(attempt) }));
   return (
     <FormDialog
@@ -80,6 +86,15 @@ export function WebhookForm({ webhook, onClose, onDone }: WebhookFormProps): Rea
         chosen={eventTypes}
         onChange={setTypes}
       />
+      <MoreSettings>
+        <TextField
+          {...texts.rareSettings.webhookSubject}
+          pointer="/spec/subjectId"
+          value={subjectId}
+          onChange={setSubjectId}
+        />
+        {tagsInput}
+      </MoreSettings>
     </FormDialog>
   );
 }

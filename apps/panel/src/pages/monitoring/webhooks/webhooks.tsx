@@ -32,8 +32,7 @@ function Dialog({ asked, setAsked }: { asked: Asked; setAsked: Dispatch<SetState
   const onDone = (): void => void queries.invalidateQueries({ queryKey: KEY });
   const onMade = (answer: Webhook | NewWebhook): void => {
     onDone();
-    if ('secret' in answer && answer.secret !== null)
-      setAsked({ kind: 'secret', name: answer.name, secret: answer.secret });
+    if ('secret' in answer) setAsked({ kind: 'secret', name: answer.name, secret: answer.secret ?? '' });
   };
   if (asked.kind === 'add') return <WebhookForm webhook={null} onClose={onClose} onDone={onMade} />;
   if (asked.kind === 'secret') {

@@ -1,7 +1,11 @@
 import { Checkbox } from '@patternfly/react-core';
+import { useQuery } from '@tanstack/react-query';
 import { useState, type ReactElement, type ReactNode } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
+import { kindOf } from '#libs/kinds';
 import { answerOf, api } from '../../../api/client.js';
+import { kindQuery } from '../../../api/kinds.js';
+import { useMay } from '../../../api/session.js';
 import { changedOf } from '../../../changes/differences.js';
 import { useTwoEditors } from '../../../changes/two-editors.js';
 import { texts } from '../../../texts/index.js';
@@ -126,10 +130,29 @@ export function ApacheDialog({ site, onClose }: DialogProps): ReactElement {
   );
 }
 
+function usePlanOf({ spec }: Schemas['SiteView']): Schemas['PlanView'] | undefined {
+  const enabled = useMay('accounts:read') && spec.account !== null;
+  const accounts = useQuery({
+    ...kindQuery<Schemas['AccountView']>(kindOf('account')),
+    enabled,
+    refetchInterval: false,
+  });
+  const plans = useQuery({ ...kindQuery<Schemas['PlanView']>(kindOf('plan')), enabled, refetchInterval: false });
+  const account = accounts.data?.items.find(({ name }) => name === spec.account);
+  return plans.data?.items.find(({ name }) => name === account?.spec.plan);
+}
+
 /** Changes what a site may use on each node. */
 export function LimitsDialog({ site, onClose }: DialogProps): ReactElement {
   const { changed, fieldOf } = useNumbers(LIMIT_NAMES, site.spec.limits);
   const settings = useSiteSettings('limits', site);
+  const plan = usePlanOf(site);
+  const describeLimit = (name: (typeof LIMIT_NAMES)[number]): string => {
+    const planned: unknown = plan && Reflect.get(plan.spec, name);
+    return [t.limitHelp[name], typeof planned === 'number' && texts.rareSettings.site.planHas(planned)]
+      .filter(Boolean)
+      .join(' ');
+  };
   const isFit = !Object.values(changed).includes(null);
   return (
     <SpecDialog
@@ -139,12 +162,14 @@ export function LimitsDialog({ site, onClose }: DialogProps): ReactElement {
       isFit={isFit}
       onClose={onClose}
     >
-      <p className="soft">{t.perNode}</p>
+      <p className="soft">
+        {t.perNode} {plan && texts.rareSettings.site.followsPlan(plan.name)}
+      </p>
       {LIMIT_NAMES.map((name) => (
         <TextField
           key={name}
           label={t.limits[name]}
-          help={t.limitHelp[name]}
+          help={describeLimit(name) || undefined}
           pointer={`/spec/limits/${name}`}
           isRequired
           {...fieldOf(name)}

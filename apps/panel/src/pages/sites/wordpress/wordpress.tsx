@@ -21,12 +21,12 @@ export const DEFAULT_WORDPRESS: WordpressChoice = { source: '', adminEmail: '' }
 export const isComplete = ({ source, adminEmail }: WordpressChoice): boolean =>
   source !== '' && /^\S+@\S+\.\S+$/.test(adminEmail);
 
-/** Starts the installation with a new password for the admin of WordPress. */
+/** Starts the installation, and returns the login of the admin of WordPress. */
 export async function installWordpress(
   id: string,
-  installation: Omit<Schemas['InstallWordpress'], 'adminName' | 'adminPassword'>,
+  installation: Omit<Schemas['InstallWordpress'], 'adminName'>,
 ): Promise<{ readonly operation: Schemas['OperationView'] | null; readonly secrets: Secrets }> {
-  const body = { ...installation, adminName: 'admin', adminPassword: oneTimePassword() };
+  const body = { ...installation, adminName: 'admin' };
   const { operation } = await answerOf(api.POST('/api/v1/sites/{id}/wordpress', { params: { path: { id } }, body }));
   return { operation, secrets: { [t.adminName]: body.adminName, [t.adminPassword]: body.adminPassword } };
 }
@@ -62,6 +62,7 @@ function InstallDialog({ site, onStarted, onClose }: InstallDialogProps): ReactE
   const [database, setDatabase] = useState('');
   const [user, setUser] = useState('');
   const [databasePassword, setDatabasePassword] = useState('');
+  const [adminPassword] = useState(oneTimePassword);
   const { trackOperation } = useToasts();
   return (
     <FormDialog
@@ -69,7 +70,15 @@ function InstallDialog({ site, onStarted, onClose }: InstallDialogProps): ReactE
       about={t.about}
       submit={t.install}
       isFit={isComplete(choice) && database !== '' && databasePassword !== ''}
-      send={() => installWordpress(site.id, { ...choice, database, databaseUser: user || database, databasePassword })}
+      send={() =>
+        installWordpress(site.id, {
+          ...choice,
+          database,
+          databaseUser: user || database,
+          databasePassword,
+          adminPassword,
+        })
+      }
       onDone={({ operation, secrets }) => {
         trackOperation(operation);
         onStarted(secrets);
