@@ -103,15 +103,13 @@ describe('the limits of databases', () => {
     site = await addOwnedSite(cluster, 'data');
   });
 
-  it.each([
-    ['without a quota', {}],
-    ['with the default, as the panel sends it', { quotaMegabytes: 1024 }],
-  ])('return with a database that its owner deletes and adds again %s', async (_how, spec) => {
-    const name = `small_${Object.keys(spec).length}`;
+  it('return with a database that its owner deletes and adds again', async () => {
+    const name = 'small';
     const id = await requireAccepted(add(admin, name, { quotaMegabytes: 50 }));
     await requireAccepted(site.owner.delete(`/databases/${id}`, ANY));
-    for (const quotaMegabytes of [0, 1, 51]) expect((await add(site.owner, name, { quotaMegabytes })).status).toBe(403);
-    expect(await addAndRead(name, spec)).toMatchObject({ quotaMegabytes: 50 });
+    for (const quotaMegabytes of [0, 1, 51, 1024])
+      expect((await add(site.owner, name, { quotaMegabytes })).status).toBe(403);
+    expect(await addAndRead(name)).toMatchObject({ quotaMegabytes: 50 });
   });
 
   it('return with a database that an undo has removed', async () => {
@@ -197,8 +195,9 @@ describe('the limits of a mailbox', () => {
 
   it('return with a mailbox that its owner deletes and adds again', async () => {
     await site.owner.delete(`/mailboxes/${await requireAccepted(add(admin, 'again', LOW))}`, ANY);
-    expect((await add(site.owner, 'again', { quotaMegabytes: 11 })).status).toBe(403);
-    const id = await requireAccepted(add(site.owner, 'again', { quotaMegabytes: 1024 }));
+    for (const quotaMegabytes of [11, 1024])
+      expect((await add(site.owner, 'again', { quotaMegabytes })).status).toBe(403);
+    const id = await requireAccepted(add(site.owner, 'again'));
     expect(await readSpec(`/mailboxes/${id}`)).toMatchObject(LOW);
   });
 

@@ -11,18 +11,18 @@ import { type Claim, readClaims } from '../model/claims.js';
 const DEFAULT_QUOTA = kindOf('database').fields.quotaMegabytes.default;
 
 /**
- * Returns the quota of a new database in an account with a disk limit, and undefined for any other database. `wanted`
- * counts as no choice if it is the default, which forms always send.
+ * Returns the quota of a new database in an account with a disk limit, and undefined for any other database. Unless
+ * one is wanted, it gets a share of the free space.
  */
 export async function chooseQuotaInAccount(
   tx: EntityManager,
   { siteId, name }: Pick<Claim, 'siteId' | 'name'>,
-  wanted: number = DEFAULT_QUOTA,
+  wanted: number | undefined,
 ): Promise<number | undefined> {
   const account = await readAccountOfSite(tx, siteId);
   const limit = account?.plan?.spec.diskMegabytes ?? null;
   if (account === null || limit === null) return undefined;
-  if (wanted !== DEFAULT_QUOTA) return wanted;
+  if (wanted !== undefined) return wanted;
   // A removed database returns with its data, for which its former quota is still reserved.
   const isRemoved = (await readClaims(tx, 'database', [siteId])).some((claim) => claim.name === name);
   const kept = isRemoved ? (await readFormerLimits(tx, 'database', siteId, [name])).get(name) : undefined;

@@ -16,13 +16,12 @@ export const refuseQuotaChange = (): DomainError =>
 
 /**
  * Returns the quota of a database that the site's owner adds. A removed database returns with its former quota, and a
- * new one gets at most the default and what is left of the site's total. `wanted` counts as no choice if it is the
- * default, which forms always send.
+ * new one gets at most the default and what is left of the site's total.
  */
 export async function chooseOwnersQuota(
   tx: EntityManager,
   { siteId, name }: Pick<Claim, 'siteId' | 'name'>,
-  wanted: number = DEFAULT_QUOTA,
+  wanted: number | undefined,
 ): Promise<number> {
   const claims = await readClaims(tx, 'database', [siteId]);
   const former = await readFormerLimits(
@@ -36,7 +35,7 @@ export async function chooseOwnersQuota(
   );
   const kept = quotas.get(name);
   // A lower quota would free a part of the total that the data still takes up.
-  if (kept !== undefined && wanted !== kept && wanted !== DEFAULT_QUOTA) throw refuseQuotaChange();
+  if (kept !== undefined && wanted !== kept && wanted !== undefined) throw refuseQuotaChange();
   if (kept !== undefined) return kept;
   const site = await tx.findOneByOrFail(SiteEntity, { id: siteId });
   const total = site.limits.databaseMegabytes ?? ALL_DEFAULT_LIMITS.databaseMegabytes;
@@ -48,7 +47,7 @@ export async function chooseOwnersQuota(
     const hint = 'Purge a removed database that you no longer need.';
     throw new DomainError('forbidden', message, hasRemoved ? { hint } : ASK_AN_OPERATOR);
   }
-  if (wanted === DEFAULT_QUOTA) return most;
+  if (wanted === undefined) return most;
   if (wanted > 0 && wanted <= most) return wanted;
   throw new DomainError('forbidden', `Only an operator can give this database more than ${most} MiB.`, ASK_AN_OPERATOR);
 }

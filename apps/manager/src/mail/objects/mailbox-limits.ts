@@ -45,11 +45,8 @@ export const capLimits = (limits: Partial<MailboxLimits>, most: MailboxLimits): 
     return isAbove(name, value, most) ? most[name] : value;
   });
 
-/** Returns the limits of a mailbox that an owner adds. Forms always send the defaults, so these are never refused. */
+/** Returns the limits of a mailbox that an owner adds. */
 export function chooseOwnersLimits(written: Partial<MailboxLimits>, most: MailboxLimits): MailboxLimits {
-  assertNotRaised(
-    chooseEach((name) => (written[name] === DEFAULTS[name] ? undefined : written[name]) ?? most[name]),
-    most,
-  );
+  assertNotRaised(written, most);
   return capLimits(written, most);
 }

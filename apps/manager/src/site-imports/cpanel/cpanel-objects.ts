@@ -9,7 +9,7 @@ import { rowsOf } from '../../platform/database/rows-of.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { DatabaseUsers } from '../../databases/objects/database-users.service.js';
 import { Databases } from '../../databases/objects/databases.service.js';
-import { chooseImportedQuota } from '../model/database-quota.js';
+import { chooseImportedQuota, DEFAULT_QUOTA } from '../model/database-quota.js';
 
 export interface PlannedObjects {
   readonly changes: Change<unknown>[];
@@ -44,7 +44,9 @@ export class CpanelObjects {
     for (const name of account.databases) {
       // An agent of release 0.4 does not report the size.
       const bytes = account.dumpBytes?.[name];
-      add('database', name, { service, quotaMegabytes: bytes === undefined ? 0 : chooseImportedQuota(bytes) });
+      const quotaMegabytes = bytes === undefined ? 0 : chooseImportedQuota(bytes);
+      // Without a quota, a small database gets the default, or a share of its account's disk space.
+      add('database', name, { service, ...(quotaMegabytes !== DEFAULT_QUOTA && { quotaMegabytes }) });
     }
     const foreign = await this.findForeignUsers(site, account);
     for (const { name, passwordHash, databases, isReadOnly } of account.users) {

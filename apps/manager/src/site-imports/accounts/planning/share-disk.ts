@@ -1,5 +1,4 @@
 import { formatSize } from '#libs/domain';
-import { kindOf } from '#libs/kinds';
 import type { PlannedDatabase, PlannedSite } from '../../model/account-import.js';
 import type { ImportFacts } from './import-facts.js';
 
@@ -13,10 +12,6 @@ export const bytesOfSite = ({ bytes, mail }: PlannedSite): number => mail.reduce
 const siteNeed = (site: PlannedSite): number => Math.ceil((1.05 * bytesOfSite(site)) / MIB) + 8;
 /** Tables with their indexes are larger than their dump, and an empty WordPress already takes 2 MiB. */
 const databaseNeed = ({ bytes }: PlannedDatabase): number => Math.ceil((2 * bytes) / MIB) + 16;
-
-/** In an account, the default quota of a database counts as no choice, and would be replaced. */
-const avoidDefault = (megabytes: number): number =>
-  megabytes === kindOf('database').fields.quotaMegabytes.default ? megabytes - 1 : megabytes;
 
 /**
  * Gives the new sites and databases quotas that hold their data and fit the account's plan. Without a disk limit they
@@ -48,7 +43,7 @@ export function shareDisk(
     quotaMegabytes: site.isNew ? siteNeed(site) + SITE_WEIGHT * extra : 0,
     databases: site.databases.map((one) => ({
       ...one,
-      quotaMegabytes: isNew(one) ? avoidDefault(databaseNeed(one) + extra) : 0,
+      quotaMegabytes: isNew(one) ? databaseNeed(one) + extra : 0,
     })),
   }));
   return { sites: shared, shortage: null };
