@@ -44,13 +44,17 @@ const { paths, components } = JSON.parse(readFileSync(API_DOCUMENT_FILE, 'utf8')
   readonly components: { readonly schemas: Record<string, Schema> };
 };
 
+const listBodies = (method: string): ReadonlyMap<string, Schema> =>
+  new Map(
+    Object.entries(paths).flatMap(([path, operations]) => {
+      const body = operations[method]?.requestBody?.content['application/json']?.schema;
+      return body === undefined ? [] : [[path.replace('/api/v1', ''), body] as const];
+    }),
+  );
+
 /** The body of each PATCH route, by its path below /api/v1. */
-export const PATCH_BODIES: ReadonlyMap<string, Schema> = new Map(
-  Object.entries(paths).flatMap(([path, { patch }]) => {
-    const body = patch?.requestBody?.content['application/json']?.schema;
-    return body === undefined ? [] : [[path.replace('/api/v1', ''), body] as const];
-  }),
-);
+export const PATCH_BODIES = listBodies('patch');
+export const CREATION_BODIES = listBodies('post');
 
 export const nameOfReference = (reference: string): string => reference.split('/').at(-1)!;
 

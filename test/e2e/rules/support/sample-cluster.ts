@@ -42,7 +42,8 @@ const NODES: readonly (readonly [name: string, host: number, roles: readonly Mac
   ['spare-2', 55, ['standby']],
 ];
 
-const parseDocuments = (text: string): Json[] => parseAllDocuments(text).map((document) => document.toJS() as Json);
+export const parseDocuments = (text: string): Json[] =>
+  parseAllDocuments(text).map((document) => document.toJS() as Json);
 
 /** Reads the documents of each file. The firewall is switched off, because only real agents can confirm its changes. */
 export async function readSampleDocuments(): Promise<Json[][]> {

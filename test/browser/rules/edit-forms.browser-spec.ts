@@ -1,0 +1,29 @@
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { SampleCluster } from '../../e2e/rules/support/sample-cluster.js';
+import { tellPageOnFailure } from '../../shared/clients/browser.js';
+import { EDIT_FORMS } from './support/edit-forms.js';
+import { addUnusualObjects, type FormCluster, openPanel } from './support/form-cluster.js';
+import { expectRecorded, type Setting } from './support/api-settings.js';
+import { FormWalk } from './support/walk-form.js';
+
+let cluster: FormCluster;
+
+beforeAll(async () => {
+  cluster = await openPanel(await SampleCluster.start());
+  await addUnusualObjects(cluster.sample);
+});
+afterAll(() => cluster.stop());
+beforeEach(() => tellPageOnFailure(cluster.page));
+
+describe('a form changes only what its user changes', () => {
+  it.each(EDIT_FORMS.map((form) => [form.title, form] as const))('%s', async (title, form) => {
+    const settings: Setting[] = [];
+    for (const [index, name] of (form.samples ?? [undefined]).entries()) {
+      const walk = await FormWalk.locate(cluster, form, name);
+      settings.push(...(await walk.tryInputs()));
+      if (form.acts === undefined) await walk.expectUntouchedSave(index === 0 ? form.inherits : []);
+    }
+    expect(settings, 'what the form can set').not.toEqual([]);
+    expectRecorded(`edit ${title}`, settings);
+  });
+});
