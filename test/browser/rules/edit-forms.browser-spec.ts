@@ -1,6 +1,8 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { texts } from '../../../apps/panel/src/texts/index.js';
 import { SampleCluster } from '../../e2e/rules/support/sample-cluster.js';
 import { tellPageOnFailure } from '../../shared/clients/browser.js';
+import { expectFit } from '../harness/looks.js';
 import { EDIT_FORMS } from './support/edit-forms.js';
 import { addUnusualObjects, type FormCluster, openPanel } from './support/form-cluster.js';
 import { expectRecorded, type Setting } from './support/api-settings.js';
@@ -25,5 +27,23 @@ describe('a form changes only what its user changes', () => {
     }
     expect(settings, 'what the form can set').not.toEqual([]);
     expectRecorded(`edit ${title}`, settings);
+  });
+});
+
+describe('the largest forms fit wide and narrow windows', () => {
+  const { health, pool } = texts.service.tabs;
+  it.each([
+    ['policy', 'unusual', health],
+    ['policy', 'unusual', pool],
+    ['virtual-service', 'unusual', texts.service.tabs.policy],
+    ['director-settings: sync', undefined, null],
+    ['director-settings: VRRP', undefined, null],
+    ['store', 'outside', null],
+  ])('%s %s %s', async (title, name, tab) => {
+    const form = EDIT_FORMS.find((one) => one.title === title)!;
+    await (
+      await FormWalk.locate(cluster, { ...form, steps: [...form.steps, ...(tab === null ? [] : [tab])] }, name)
+    ).open(true);
+    await expectFit(cluster.page, `form-${title}-${tab ?? ''}`);
   });
 });

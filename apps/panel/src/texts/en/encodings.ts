@@ -1,5 +1,3 @@
-import type { Schemas } from '#libs/api-client/browser';
-
 const asianEncodings = {
   'windows-874': 'Thai',
   gbk: 'Simplified Chinese',
@@ -47,6 +45,6 @@ export const encodings = {
       'windows-1252': 'Western European, not from Windows',
       'windows-1250': 'Central European, not from Windows',
       'windows-1251': 'Cyrillic, not from Windows',
-    } satisfies Record<Schemas['ZipEncoding'], string>,
+    },
   },
 };

@@ -7,7 +7,8 @@ import { Choice } from '../dialogs/choices.js';
 export type ZipEncoding = Schemas['ZipEncoding'] | '';
 
 const t = texts.encodings;
-const OPTIONS = (Object.entries(t.zip.languages) as [ZipEncoding, string][]).map(
+const LANGUAGES: Record<Schemas['ZipEncoding'], string> = t.zip.languages;
+const OPTIONS = (Object.entries(LANGUAGES) as [ZipEncoding, string][]).map(
   ([name, language]) => [name, t.option(language, name)] as const,
 );
 
