@@ -17,7 +17,8 @@ beforeAll(async () => {
 afterAll(() => cluster.stop());
 beforeEach(() => tellPageOnFailure(cluster.page));
 
-describe('a form changes only what its user changes', () => {
+// A form with seven health checks has 150 inputs.
+describe('a form changes only what its user changes', { timeout: 600_000 }, () => {
   it.each(EDIT_FORMS.map((form) => [form.title, form] as const))('%s', async (title, form) => {
     const settings: Setting[] = [];
     for (const [index, name] of (form.samples ?? [undefined]).entries()) {

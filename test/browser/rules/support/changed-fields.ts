@@ -20,10 +20,11 @@ export const withoutIndexes = (field: string): string => field.replaceAll(/\.\d+
 const listPrefixes = (field: string): string[] =>
   field.split('.').map((_key, at, keys) => keys.slice(0, at + 1).join('.'));
 
-/** Lists the fields that differ. A group that appears, disappears or becomes another variant counts as one field. */
+/** Lists the fields that differ. A group that appears, disappears, grows or becomes another variant counts as one field. */
 export function listChangedFields(before: Json, after: Json): string[] {
   const isWhole = (group: string): boolean => {
     const [one, other] = [before, after].map((object) => readField(object, group) as Json | null | undefined);
+    if (Array.isArray(one) && Array.isArray(other)) return one.length !== other.length;
     return (
       (one ?? null) === null || (other ?? null) === null || (group !== 'spec' && one?.['kind'] !== other?.['kind'])
     );

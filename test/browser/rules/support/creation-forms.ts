@@ -61,7 +61,8 @@ export const CREATION_FORMS: readonly CreationForm[] = [
   }),
   wizard('new address', {
     Name: 'web',
-    Port: '80',
+    [texts.wizard.protocol]: 'udp',
+    Port: '53',
     [texts.wizard.address]: 'new',
     [texts.wizard.newAddressField]: '198.51.100.85',
   }),
@@ -106,11 +107,12 @@ export const CREATION_FORMS: readonly CreationForm[] = [
   }),
   ofKind('trusted-proxy', '/trusted-proxies', { Name: 'balancer', networks: '198.51.100.4' }),
   ofKind('upload-account', '/sites/$siteId/files', { Name: 'deploy' }),
-  ofKind('database', '/sites/$siteId/databases', { Name: 'blog_wp' }),
+
   {
     ...ofKind('database', '/sites/$siteId/databases', { Name: 'blog_2', quotaMegabytes: '1024' }),
     title: 'database: quota',
   },
+  ofKind('database', '/sites/$siteId/databases', { Name: 'blog_wp' }),
   ofKind('database-user', '/sites/$siteId/databases', { Name: 'blog_wp' }),
   ofKind('cron-job', '/sites/$siteId/cron', { Name: 'new-year', schedule: '0 12 1 1 *', command: 'true' }),
   ofKind('redirect', '/sites/$siteId/domains', { Name: 'old', path: '/old', target: '/' }),

@@ -37,7 +37,7 @@ const { directors, failover, service, storage, users, webhooks } = texts;
 const SERVER_MENU = texts.servers.actionsOf('NAME');
 const SITE_MENU = texts.sitePage.moreActions;
 const SITES = { samples: ['blog', 'unusual'] };
-const LINKS = ['http-sample', 'unusual-smpp', 'unusual-modem', 'unusual-loopback'];
+const LINKS = ['http-sample', 'unusual-http', 'unusual-smpp', 'unusual-modem', 'unusual-loopback'];
 
 export const EDIT_FORMS: readonly EditForm[] = [
   listed('address-provider', '/address-providers', 'router', 'robot'),
@@ -114,6 +114,7 @@ export const EDIT_FORMS: readonly EditForm[] = [
   ),
   listed('plan', '/plans', 'small', 'large'),
   listed('account', '/accounts'),
+  form('account: suspend', '/accounts/$id', [texts.accounts.stateButtons.suspended], { acts: 'form' }),
   form('site', '/sites/$siteId', [SITE_MENU, texts.sites.edit], SITES),
   form('site: certificate', '/sites/$siteId/domains', [texts.sites.upload], { samples: ['unusual'] }),
   form('site: requests', '/sites/$siteId/domains', [texts.siteRequests.change], SITES),

@@ -1,7 +1,7 @@
 import { texts } from '../../../../apps/panel/src/texts/index.js';
 
 const SORRY_ID = ['spec.pool.sorryServers[].id'];
-const OF_POLICY = ['spec.scheduler', 'spec.persistence', 'spec.health', 'spec.pool'];
+const OF_POLICY = ['spec.scheduler', 'spec.schedulerFlags', 'spec.persistence', 'spec.health', 'spec.pool'];
 
 /** By `SUBJECT FIELD`, the fields that must change with it. */
 export const COUPLED_FIELDS: Readonly<Record<string, readonly string[]>> = {
@@ -12,12 +12,11 @@ export const COUPLED_FIELDS: Readonly<Record<string, readonly string[]>> = {
   'virtual-service spec.policy': OF_POLICY,
   'virtual-service spec.pool.sorryServers[].address': SORRY_ID,
   'virtual-service spec.pool.sorryServers[].port': SORRY_ID,
+  'virtual-service spec.addresses': ['createAddress', 'spec.address'],
   'real-server spec.forwardingMethod': ['spec.tunnel'],
-  'certificate-authority spec.directoryUrl': ['spec.eab'],
+  'certificate-authority spec.directoryUrl': ['spec.eabKeyId'],
   'dns-zone spec.zoneFile': ['spec.skipFaultyLines'],
   'dns-zone spec.records[].type': ['spec.records[].value'],
-  // A link that leaves the list gives its place to the next one.
-  'sms-route spec.links[]': ['spec.links[].'],
 };
 
 /** Inputs that steer the request or fill in other inputs, by subject. */
@@ -25,9 +24,11 @@ export const INPUTS_WITHOUT_FIELD: Readonly<Record<string, readonly string[]>> =
   'virtual-service': [texts.changes.within],
   'real-server': [texts.changes.within],
   'sms-link': [texts.smsProviders.preset],
+  'user sources': ['User to look up', 'The user’s password'],
 };
 
 const SINGLE = 'A cluster has at most one, and no page shows its name.';
+const NEW_ADDRESS = 'It is no setting. The form sends it with an address that its user has typed.';
 const ASSIGNED = 'The manager assigns it.';
 
 /** What the API accepts and the panel has no input for, as `SUBJECT FIELD`. A group stands for all its fields. */
@@ -40,6 +41,7 @@ export const SETTINGS_WITHOUT_INPUT: Readonly<Record<string, string>> = {
   'dns-zone name': 'The panel names a zone after its domain, which cannot change.',
   'policy spec.pool.sorryServers[].id': ASSIGNED,
   'virtual-service spec.pool.sorryServers[].id': ASSIGNED,
+  'virtual-service createAddress': NEW_ADDRESS,
   'virtual-service template': 'The wizard fills its inputs from the template, and sends their values.',
   'virtual-service realServers[]': 'They are the fields of real-server, which are counted there.',
   'sms-block-list spec.entries': 'It replaces the whole list. The form has added and removed instead.',

@@ -44,8 +44,7 @@ export async function addUnusualObjects(sample: SampleCluster): Promise<void> {
   const { admin } = sample.cluster;
   const documents = parseDocuments(await readFile(new URL('unusual-objects.yaml', import.meta.url), 'utf8'));
   const { status, err } = await sample.apply(documents, '--yes');
-  if (status !== 0) console.log(`REFUSED ${err}`); // TEMPORARY
-  if (status !== 0) for (const document of documents) await sample.apply([document], '--yes'); // TEMPORARY
+  if (status !== 0) throw new Error(`The unusual objects were refused: ${err}`);
   for (const [route, name, spec] of UNUSUAL_SETTINGS)
     await requireAccepted(admin.patch(await locateSample(admin, route, name), { spec }));
   const cluster = { topology: 'one-nic', quorumIp: '198.51.100.1', minHealthyNodes: 2 };
@@ -60,7 +59,6 @@ export async function openPanel(sample: SampleCluster): Promise<FormCluster> {
   await page.addInitScript(PAGE_SCRIPT);
   await page.reload();
   await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
-  page.setDefaultTimeout(10000); // TEMPORARY
   const stop = async (): Promise<void> => {
     await browser.close();
     await sample.stop();

@@ -9,6 +9,7 @@ export const WALKED_FILES: Readonly<Record<string, string>> = {
   'pages/access/sources/use-saving-sources.ts': 'user sources: LDAP',
   'pages/access/users/user-confirmations.tsx': 'user: disable',
   'pages/access/users/user-form.tsx': 'user',
+  'pages/accounts/state-dialog.tsx': 'account: suspend',
   'pages/administration/manager/tls-level-card.tsx': 'manager',
   'pages/changes/change-control.tsx': 'change control',
   'pages/databases/database-services.tsx': 'database-service',

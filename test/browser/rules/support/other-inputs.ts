@@ -11,8 +11,11 @@ export async function proposeInputs(control: Control, seed: number): Promise<str
   if (type === 'checkbox') return [String(value === 'false')];
   if (type === 'radio') return value === 'true' ? [] : ['true'];
   if (type === 'password') return PASSWORDS;
+  // The first option often turns something off, so it comes last.
   const proposed =
-    type === 'select-one' ? (await shuffle(options, seed)).slice(0, 4) : await proposeTexts(control, seed);
+    type === 'select-one'
+      ? [...(await shuffle(options.slice(1), seed)).slice(0, 3), ...options.slice(0, 1)]
+      : await proposeTexts(control, seed);
   return proposed.filter((text) => text !== '' && text !== value);
 }
 
@@ -21,6 +24,6 @@ async function proposeTexts({ type, value, placeholder, min }: Control, seed: nu
   const numbers = /^[\d.]+$/.test(value) && Number(value) >= 0 ? [Number(value) + 1, Math.abs(Number(value) - 1)] : [];
   if (numbers.length > 0) return [...(await shuffle(numbers, seed)), Number(value) + 10].map(String);
   // A text can hold several fields, such as a name and a value, so it is changed at both ends.
-  const renumbered = [/\d/, /\d(?=\D*$)/].map((digit) => value.replace(digit, (old) => (old === '3' ? '4' : '3')));
+  const renumbered = [/[1-9]/, /\d(?=\D*$)/].map((digit) => value.replace(digit, (old) => (old === '3' ? '4' : '3')));
   return [value.replace(IPV4, '$1.199'), `x${value}`, `${value}x`, ...renumbered];
 }

@@ -1,3 +1,5 @@
+import { texts } from '../../../../apps/panel/src/texts/index.js';
+
 /** An input of a form, as its user sees it. */
 export interface Control {
   /** The label, after the legends of the groups around it. A repeated label gets a number. */
@@ -82,11 +84,11 @@ export const PAGE_SCRIPT = `window.walk = (() => {
     readPosted: () => JSON.parse(state.posted),
     /** Shows another page without loading the panel again. A page in between closes all that is open. */
     async visit(url, isHolding) {
-      history.pushState({}, '', '/panel/no-such-page');
-      const isOpen = () => document.querySelector('[role=dialog], main form, main table, main .pf-v6-c-card');
-      for (let tries = 0; tries === 0 || (isOpen() && tries < 500); tries += 1) await pause(10);
+      history.pushState(history.state, '', '/panel/no-such-page');
+      const isLeft = () => textOf(document.querySelector('main h1')) === ${JSON.stringify(texts.broken.noPage)};
+      for (let tries = 0; !isLeft() && tries < 500; tries += 1) await pause(10);
       Object.assign(state, { isHolding, held: null });
-      history.pushState({}, '', url);
+      history.pushState(history.state, '', url);
     },
     /** Takes the form with the mark, and waits until it has loaded its lists. */
     async enter() {

@@ -77,7 +77,7 @@ spec:
         host: shop.example
         headers: [{ name: X-Probe, value: 'a: b, c' }]
         body: "line 1\nline 2"
-        statuses: [{ from: 200, to: 404 }, { from: 418, to: 418 }]
+        statuses: [{ from: 200, to: 299 }, { from: 400, to: 404 }]
         redirects: 2
         expect: ok
       - {
@@ -172,6 +172,15 @@ spec:
     parameters: [{ tag: 5120, hex: '0102' }]
 ---
 kind: sms-link
+name: unusual-http
+spec:
+  transport:
+    kind: http
+    url: https://sms.example/send
+    headers: [{ name: X-Client, value: hosting }]
+    body: '{"to": "{to}", "text": "{text}"}'
+---
+kind: sms-link
 name: unusual-modem
 spec:
   nodeIds: [sms-2]
@@ -211,7 +220,7 @@ spec:
       addresses: [198.51.100.25]
       directories: [mail]
       syncMinutes: 7
-      health: { checks: [{ kind: tcp, port: 25 }], combine: any, warmUpMs: 1500 }
+      health: { checks: [{ kind: tcp, port: 25 }, { kind: tcp, name: imap, port: 143 }], combine: any, warmUpMs: 1500 }
     - { name: fax, nodeId: spare-2, addresses: [198.51.100.35], priority: 0 }
 ---
 kind: user

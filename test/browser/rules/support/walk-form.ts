@@ -24,7 +24,9 @@ export const pickSettings = ({ name, tags, spec }: Json): Json => ({ name, tags,
 function withoutCoupled(subject: string, fields: readonly string[]): string[] {
   const names = fields.map(withoutIndexes);
   const coupled = ['spec.overrides', ...names.flatMap((name) => COUPLED_FIELDS[`${subject} ${name}`] ?? [])];
-  return names.filter((name) => !coupled.some((group) => name.startsWith(group)));
+  return names.filter(
+    (name) => !coupled.some((group) => `${name}.`.startsWith(`${group}.`) || name.startsWith(`${group}[`)),
+  );
 }
 
 /** One form, opened for one object. */
@@ -97,8 +99,7 @@ export class FormWalk {
       await form.write(chosen?.label ?? '', chosen?.value ?? '');
       const isAsOpened =
         differences(controls, await form.read()).length === 0 &&
-        (['text', 'number'].includes(control.type) ||
-          differences(base, overlay(stored, (await form.submitHeld())?.body ?? {})).length === 0);
+        differences(base, overlay(stored, (await form.submitHeld())?.body ?? {})).length === 0;
       if (!isAsOpened) form = await this.open(true);
     }
     return settings;
@@ -114,9 +115,14 @@ export class FormWalk {
       if (request === null) continue;
       const wanted = overlay(pickSettings(this.view), request.body);
       settings.push(...nameSetSettings(subject, base, wanted, text === 'true' ? control.label : text));
-      if (!fields?.length) fields = await this.predictChanges(request, listChangedFields(base, wanted), saved);
+      // A text that its input cannot parse, or that the manager writes in another way, seems to change more than it does.
+      const isDecided = fields !== undefined && withoutCoupled(subject, fields).length === 1;
+      if (!isDecided) {
+        const predicted = await this.predictChanges(request, listChangedFields(base, wanted), saved);
+        if (!fields?.length || (predicted.length > 0 && predicted.length < fields.length)) fields = predicted;
+      }
       // A list can hold several fields, which take several texts to reach.
-      if (fields.length > 0 && !/[,:=]|\d-\d/.test(control.value)) break;
+      if (fields?.length === 1 && !/[,:=]|\d-\d/.test(control.value)) break;
     }
     if (fields === undefined || INPUTS_WITHOUT_FIELD[subject]?.includes(control.label)) return settings;
     expect.soft(fields.length, this.describe(`"${control.label}" is saved`)).toBeGreaterThan(0);
@@ -131,11 +137,13 @@ export class FormWalk {
    */
   private async predictChanges(request: HeldRequest, named: string[], saved: Json): Promise<string[]> {
     const group = /^spec\.\w+(?=\.)/.exec(named[0] ?? '')?.[0];
-    if (group === undefined || this.previewed.has(group)) return named;
+    if (group === undefined || (named.length === 1 && this.previewed.has(group))) return named;
     const object = await this.preview(request);
     if (object === null) return named;
     this.previewed.add(group);
-    return [...new Set([...named, ...listChangedFields(saved, object)])];
+    const changed = listChangedFields(saved, object);
+    // No response shows a secret.
+    return changed.length === 0 ? named : changed;
   }
 
   /** Returns the object that the manager would save, or null if it refuses the request . */
@@ -144,7 +152,6 @@ export class FormWalk {
       .call(method, `${path}?dryRun=true`, { 'if-match': '*' })
       .send(body);
     expect.soft(answer.status, this.describe(JSON.stringify(body))).toBeLessThan(500);
-    if (!answer.ok) console.log('DRYREFUSED', this.sampleName, answer.text.slice(0, 330)); // TEMPORARY
     const result = answer.body as Json;
     return answer.ok ? pickSettings((result['object'] as Json | undefined) ?? result) : null;
   }

@@ -35,6 +35,8 @@ export function buildInheritableChanges(draft: InheritableDraft, spec: Spec): Sc
   const isChanged = (...names: (keyof InheritableDraft)[]): boolean =>
     names.some((name) => !isSame(draft[name], opened[name]));
   const { policy, scheduler, schedulerFlags, persistence, persistenceOptions, health, pool } = draft;
+  // A policy has no prefix length unless it was given one.
+  const { prefixLength = null, ...options } = persistenceOptions ?? {};
   const overrides = spec.overrides.filter((setting) => draft[setting] !== null);
   return {
     ...(isChanged('policy') && { policy }),
@@ -44,7 +46,10 @@ export function buildInheritableChanges(draft: InheritableDraft, spec: Spec): Sc
       isChanged('scheduler', 'schedulerFlags') && { scheduler, ...(schedulerFlags !== null && { schedulerFlags }) }),
     ...(persistence !== null &&
       isChanged('persistence', 'persistenceOptions') && {
-        persistence: persistence === 0 ? null : { ...persistenceOptions, timeoutSeconds: persistence },
+        persistence:
+          persistence === 0
+            ? null
+            : { ...options, ...(prefixLength !== null && { prefixLength }), timeoutSeconds: persistence },
       }),
     ...(health !== null && isChanged('health') && { health }),
     ...(pool !== null && isChanged('pool') && { pool }),
