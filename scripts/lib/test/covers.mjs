@@ -15,6 +15,7 @@ export const E2E_COVERS = {
   'test/browser': panel('api', 'app', 'changes', 'kinds', 'load-balancing', 'main.tsx', 'texts', 'ui'),
   'test/browser/panel': ['apps/panel'],
   'test/browser/panel/manual.browser-spec.ts': ['apps/manual', 'scripts/manual.mjs', ...manager('platform/pages')],
+  'test/browser/rules': ['apps/panel', 'libs/kinds'],
   'test/browser/sites': panel('pages/databases', 'pages/dns', 'pages/https', 'pages/site-imports', 'pages/storage'),
   'test/e2e/api': cli('output', 'completion', 'help'),
   'test/e2e/databases': manager('site-imports/cpanel', 'sites/wordpress'),

@@ -4,8 +4,9 @@ import { differences } from '../../../apps/cli/src/apply/compare.js';
 import { readField } from '../../e2e/rules/support/field-change.js';
 import { type Json, SampleCluster } from '../../e2e/rules/support/sample-cluster.js';
 import { readNewestRevision } from '../../e2e/rules/support/snapshot.js';
+import { SPECIAL_FIELDS } from '../../e2e/rules/support/special-fields.js';
 import { tellPageOnFailure } from '../../shared/clients/browser.js';
-import { CHANGEABLE_SETTINGS, expectRecorded } from './support/api-settings.js';
+import { expectRecorded, PATCH_SETTINGS, type Setting } from './support/api-settings.js';
 import { nameSetSettings } from './support/changed-fields.js';
 import { CREATION_FORMS, type CreationForm } from './support/creation-forms.js';
 import { EDIT_FORMS, subjectOf } from './support/edit-forms.js';
@@ -114,7 +115,9 @@ describe('a form creates what it shows, once', () => {
       shown,
     );
     // A request also has constants, so it proves nothing about the settings that an edit form must have.
-    const settings = nameSetSettings(subject, {}, body).filter((setting) => !CHANGEABLE_SETTINGS.has(setting));
+    const isFixed = (setting: Setting): boolean =>
+      !PATCH_SETTINGS.has(setting) || SPECIAL_FIELDS[subject]?.[setting.slice(subject.length + 1)]?.isFixed === true;
+    const settings = nameSetSettings(subject, {}, body).filter(isFixed);
     expectRecorded(`create ${title}`, settings);
   });
 });

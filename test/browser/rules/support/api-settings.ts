@@ -1,7 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { CREATION_BODIES, PATCH_BODIES, resolveSchema, type Schema } from '../../../e2e/rules/support/api-fields.js';
-import { SPECIAL_FIELDS } from '../../../e2e/rules/support/special-fields.js';
 import { SUBJECTS } from '../../../e2e/rules/support/subjects.js';
 
 /** A field of a subject, such as `site spec.limits.processes`. `[]` stands for each item of a list. */
@@ -33,17 +32,13 @@ function listSettings(subject: string, schema: Schema, field = '', checkKind?: s
 
 const listOf = (subject: string, body: Schema | undefined): Setting[] => (body ? listSettings(subject, body) : []);
 
-/** The settings that a PATCH request can change. */
-export const CHANGEABLE_SETTINGS: ReadonlySet<Setting> = new Set(
-  SUBJECTS.flatMap(({ name, route }) =>
-    listOf(name, PATCH_BODIES.get(route)).filter(
-      (setting) => SPECIAL_FIELDS[name]?.[setting.slice(name.length + 1)]?.isFixed !== true,
-    ),
-  ),
+/** The settings that a PATCH request can name. */
+export const PATCH_SETTINGS: ReadonlySet<Setting> = new Set(
+  SUBJECTS.flatMap(({ name, route }) => listOf(name, PATCH_BODIES.get(route))),
 );
 
 /** Every setting that the API accepts, when it creates an object or later. */
-export const API_SETTINGS: ReadonlySet<Setting> = CHANGEABLE_SETTINGS.union(
+export const API_SETTINGS: ReadonlySet<Setting> = PATCH_SETTINGS.union(
   new Set(SUBJECTS.flatMap(({ name, route }) => listOf(name, CREATION_BODIES.get(route.replace(/\/\{\w+\}$/, ''))))),
 );
 

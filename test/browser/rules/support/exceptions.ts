@@ -29,6 +29,7 @@ export const INPUTS_WITHOUT_FIELD: Readonly<Record<string, readonly string[]>> =
 
 const SINGLE = 'A cluster has at most one, and no page shows its name.';
 const NEW_ADDRESS = 'It is no setting. The form sends it with an address that its user has typed.';
+const CLUSTER_WIDE = 'The API refuses it for one director.';
 const ASSIGNED = 'The manager assigns it.';
 
 /** What the API accepts and the panel has no input for, as `SUBJECT FIELD`. A group stands for all its fields. */
@@ -44,6 +45,8 @@ export const SETTINGS_WITHOUT_INPUT: Readonly<Record<string, string>> = {
   'virtual-service createAddress': NEW_ADDRESS,
   'virtual-service template': 'The wizard fills its inputs from the template, and sends their values.',
   'virtual-service realServers[]': 'They are the fields of real-server, which are counted there.',
+  'settings of one director spec.failover': CLUSTER_WIDE,
+  'settings of one director spec.isBalancingStopped': CLUSTER_WIDE,
   'sms-block-list spec.entries': 'It replaces the whole list. The form has added and removed instead.',
 };
 

@@ -77,7 +77,7 @@ export class FormWalk {
     expectSame(this.describe('untouched'), before, await this.readState());
   }
 
-  /** Changes each input by itself, and checks what would be saved. Returns the settings that the inputs set. */
+  /** Changes one input at a time, and checks what would be saved. Returns the settings that the inputs set. */
   async tryInputs(): Promise<Setting[]> {
     const stored = pickSettings(this.view);
     let form = await this.open(true);
