@@ -101,11 +101,11 @@ export function buildCheck(draft: CheckDraft): Check | null {
       return [field, text === '' ? undefined : field === 'send' ? ESCAPED.parse(text) : text];
     }),
   );
-  const tls = kept['tls'] as Schemas['CheckTlsSpec'] | undefined;
+  const tls = kept['tls'] as Readonly<Record<string, unknown>> | undefined;
   // The stored key must go with its certificate, and only an empty text removes it.
   const withoutKey = tls !== undefined &&
     'certificate' in tls &&
-    tls.certificate === undefined && { tls: { ...tls, key: '' } };
+    tls['certificate'] === undefined && { tls: { ...tls, key: '' } };
   return {
     ...kept,
     kind,

@@ -241,7 +241,7 @@ export function buildTransportChanges(opened: TransportDraft, draft: TransportDr
     'receipts' in before &&
     before.receipts &&
     changed.receipts && { receipts: changedOf(before.receipts, changed.receipts) };
-  return { ...changed, ...receipts, kind: now.kind } as Written;
+  return { ...changed, ...receipts, kind: now.kind };
 }
 
 const headersIn = (text: string): { name: string; value: string }[] =>

@@ -26,7 +26,7 @@ export function VrrpDialog({ settings, onClose }: VrrpDialogProps): ReactElement
   const { dialog, save } = useChangeDirectorSettings(settings, true);
   // Null resets a field.
   const failover = Object.fromEntries(
-    Object.entries(changedOf(opened, draft)).map(([name, value]) => [name, value ?? null]),
+    Object.entries<unknown>(changedOf(opened, draft)).map(([name, value]) => [name, value ?? null]),
   );
   return (
     <FormDialog
