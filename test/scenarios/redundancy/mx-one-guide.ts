@@ -13,7 +13,9 @@ export const mxOneGuide: Scenario<RoleCluster> = {
   name: 'mx-one-guide',
   about: "MX-ONE's cluster handling: create, add a server, lock for a reboot, fall back, unlock, remove",
   async run(cluster, measure) {
-    const cli = async (words: string): Promise<void> => void (await cluster.runLine(`directorate ${words} --wait`));
+    const cli = async (words: string): Promise<void> => {
+      await cluster.runLine(`directorate ${words} --wait`);
+    };
     await cli(`redundancy update --outage-tolerance ${TOLERANCE_SECONDS}s`);
     await cli(`redundancy-groups add office --standbys standby --identity mail ${describeIdentity(MAIL)}`);
     const group = await Group.find(cluster, measure);
