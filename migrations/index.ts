@@ -122,6 +122,7 @@ import { MovedMailDomains1800090003000 } from './1800090003000-moved-mail-domain
 import { OperationNotes1800095000000 } from './1800095000000-operation-notes.js';
 import { UpgradePackages1800100000000 } from './1800100000000-upgrade-packages.js';
 import { RevisionStages1800110000000 } from './1800110000000-revision-stages.js';
+import { QueuedCommands1800120000000 } from './1800120000000-queued-commands.js';
 import { UnsentAlarms1800130000000 } from './1800130000000-unsent-alarms.js';
 
 /** Every change of the schema in order; a released one is never edited. */
@@ -250,5 +251,6 @@ export const MIGRATIONS = [
   OperationNotes1800095000000,
   UpgradePackages1800100000000,
   RevisionStages1800110000000,
+  QueuedCommands1800120000000,
   UnsentAlarms1800130000000,
 ];

@@ -66,33 +66,6 @@ describe(followOperation.name, () => {
     expect(notes).toEqual(['▸ Test the node', '  14 connections left', '✓ Test the node: 14 checks\\u000apassed']);
   });
 
-  describe('with a node that lacks the change', () => {
-    const warning = 'node-2 has not reported since 14:02; it will get this change when it reconnects.';
-    const answered = operation('succeeded', { warning });
-    const lagging = (failure: string | null = null) =>
-      operation('succeeded', { warning, laggingNodes: [{ name: 'node-2', failure }] });
-
-    it('exits with 8 while the node may serve clients', async () => {
-      const { ended } = play([answered, lagging()], 3);
-      await expect(ended).rejects.toMatchObject({
-        message: 'Add the node n is not in force on node-2 after 3 s.',
-        exitCode: 8,
-      });
-    });
-
-    it('succeeds once the node has the change or is off', async () => {
-      const { notes, ended } = play([answered, lagging(), lagging(), { ...answered, laggingNodes: [] }]);
-      expect((await ended).state).toBe('succeeded');
-      expect(notes[0]).toContain('Waiting for node-2');
-    });
-
-    it('fails if the node comes back and cannot apply the change', async () => {
-      await expect(play([answered, lagging(), lagging('The disk is full.')]).ended).rejects.toMatchObject({
-        exitCode: 6,
-      });
-    });
-  });
-
   it('fails with the reason and the hint of the operation', async () => {
     const error = { code: 'node-unreachable', message: 'It does not answer.', hint: 'Open port 7480.' };
     const { ended } = play([operation('running'), operation('failed', { error })]);

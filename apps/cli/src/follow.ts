@@ -20,8 +20,7 @@ export interface Follower {
 }
 
 /**
- * Polls an operation until it ends, also through a restart or failover of the manager, and until no node that lacks its change can
- * still serve clients. Throws if the operation fails or
+ * Polls an operation until it ends, also through a restart or failover of the manager. Throws if the operation fails or
  * is still running after `seconds`.
  */
 export async function followOperation(first: Operation, seconds: number, follower: Follower): Promise<Operation> {
@@ -34,31 +33,11 @@ export async function followOperation(first: Operation, seconds: number, followe
   let operation = first;
   for (let sleptMs = 0; ; sleptMs += POLL_MS) {
     progressOf(follower.isBrief === true ? omitRoutine(operation) : operation).forEach(noteOnce);
-    const lagging = operation.laggingNodes ?? [];
-    const failed = lagging.find(({ failure }) => failure !== null);
-    if (failed !== undefined)
-      throw new OperationFailed(
-        `${operation.title}: ${failed.name} could not apply the change. ${failed.failure}`,
-        undefined,
-      );
-    // The response to a change does not list the lagging nodes, so they are not known before the first poll.
-    const isUnpolled = sleptMs === 0 && typeof operation.warning === 'string' && operation.laggingNodes === undefined;
-    if (ENDED.has(operation.state) && lagging.length === 0 && !isUnpolled) break;
-    const names = lagging.map(({ name }) => name).join(', ');
-    if (names !== '') noteOnce(`… Waiting for ${names}, where clients may still get the former state.`);
+    if (ENDED.has(operation.state)) break;
     const isOverdue = Math.max(sleptMs, performance.now() - startMs) >= seconds * 1000;
     try {
       if ((await follower.isReached?.()) === true) return operation;
-      if (isOverdue && names !== '') {
-        const hint =
-          'The change is stored, and each node applies it when its agent is back. If a node is off, put it into maintenance.';
-        throw new OperationFailed(
-          `${operation.title} is not in force on ${names} after ${seconds} s.`,
-          hint,
-          EXIT.stillRunning,
-        );
-      }
-      if (isOverdue && !isUnpolled) {
+      if (isOverdue) {
         const hint = `directorate operations follow ${operation.id}`;
         throw new OperationFailed(`${operation.title} is still running after ${seconds} s.`, hint, EXIT.stillRunning);
       }

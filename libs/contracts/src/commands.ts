@@ -47,7 +47,10 @@ export type NodeAbility = 'reboot' | 'upgrade';
 /** The version of a release of Directorate, such as `0.3.1`. */
 export const RELEASE_VERSION = /^\d{1,4}\.\d{1,4}\.\d{1,4}$/;
 
-/** The complete list of commands that an agent executes. No free text is ever passed to a program. */
+/**
+ * The complete list of commands that an agent executes. No free text is ever passed to a program. To settle a command
+ * means to find out what it has done, and to clean up.
+ */
 export const commandPayloads = {
   /**
    * Use this document as the node's desired state. Repeatable. A list that is named in `edits` contains only its new
@@ -113,30 +116,30 @@ export const commandPayloads = {
   /** List the lines of a site's `.htaccess` files that are not applied. Repeatable. */
   'htaccess.examine': htaccessQuestion,
   /**
-   * Import pages from the node's import directory into a site whose files this node has. Never repeated after an
+   * Import pages from the node's import directory into a site whose files this node has. Settled after an
    * interruption.
    */
   'site.import': siteImport,
-  /** Install WordPress into a site that this node serves. Never repeated after an interruption. */
+  /** Install WordPress into a site that this node serves. Settled after an interruption. */
   'wordpress.install': wordpressInstallation,
   /** Write a dump of a database into the node's import directory. Repeatable. Needs the `databaseServers` section. */
   'database.dump': databaseDump,
-  /** Load a dump from the node's import directory into a database. Never repeated after an interruption. */
+  /** Load a dump from the node's import directory into a database. Settled after an interruption. */
   'database.import': databaseImport,
-  /** Write or load a dump in the directory of a site that this node serves. Never repeated after an interruption. */
+  /** Write or load a dump in the directory of a site that this node serves. Settled after an interruption. */
   'database.site-dump': siteDumpTransfer,
   /**
-   * Keep the contents of a database while an app server loads a dump into it, and put them back if that fails. Never
-   * repeated after an interruption.
+   * Keep the contents of a database while an app server loads a dump into it, and put them back if that fails.
+   * Settled after an interruption.
    */
   'database.guard-import': importGuard,
   /** Read the databases, their users and the cron jobs from a cPanel backup in the import directory. Repeatable. */
   'cpanel.examine': cpanelQuestion,
-  /** Load the dumps of a cPanel backup into the databases of the same names. Never repeated after an interruption. */
+  /** Load the dumps of a cPanel backup into the databases of the same names. Settled after an interruption. */
   'cpanel.import': cpanelImport,
   /**
    * Unpack the backup of a whole account in the import directory, and describe the account. The commands `account.*`
-   * are repeatable, except `account.publish`.
+   * are repeatable, except `account.publish`, which is settled after an interruption.
    */
   'account.unpack': accountBackup,
   /** Copy an account from a running server by SSH, and describe it. */
@@ -171,7 +174,7 @@ export const commandPayloads = {
   'mail.lift-block': loginBlockLifting,
   /** Measure the mailboxes of a site. Repeatable. */
   'mail.measure-mailboxes': mailboxUsageQuestion,
-  /** Delete the messages that a deleted mailbox has left. Never repeated after an interruption. */
+  /** Delete the messages that a deleted mailbox has left. Repeatable. */
   'mail.erase-mailbox': mailboxErasure,
   /** Write to a backup destination, read the data back and delete it. Repeatable. Needs the section `backupDestination`. */
   'backup.test': destinationTest,
@@ -340,3 +343,11 @@ export const firewallPlanKey = (machineId: string, requestId: string): string =>
 
 /** The part of the result of `machine-state.apply` that says what is not in force yet. */
 export const applyResult = z.object({ pending: z.array(z.string().max(500)).max(20) });
+
+/** The part of the result of `machine-state.apply` that names all of the node's failures, whatever has caused them. */
+export const applyFailures = z.object({
+  failures: z.array(z.object({ subject: z.string(), isPending: z.boolean().optional() })),
+});
+
+/** The result of `database.guard-import`. An agent of release 0.4 sends none. */
+export const guardVerdict = z.object({ isImported: z.boolean() });

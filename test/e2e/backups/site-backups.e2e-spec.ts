@@ -529,7 +529,7 @@ describe('the backups of a site', () => {
   it('are made on request under one name, one at a time', async () => {
     working = new Promise((resolve) => onTestFinished(() => resolve()));
     await cli('backups create shop');
-    expect(problemOf(await admin.post(path, {})).code).toBe('node-busy');
+    expect(problemOf(await admin.post(path, {})).detail).toBe('A backup or a restore of shop is running.');
     await expect.poll(() => storage.orders.length + database.orders.length).toBe(2);
     const { backup } = storage.orders[0] as { backup: string };
     expect(database.orders).toMatchObject([{ backup }]);

@@ -486,12 +486,6 @@ describe('a node that is down', () => {
       [away.id],
     );
     expect(unanswered).toHaveLength(1);
-
-    const path = `/operations/${(made.body as { operation: { id: string } }).operation.id}`;
-    expect((await admin.get(path)).body).toMatchObject({ laggingNodes: [{ name: 'node-away', failure: null }] });
-    await reader.query('UPDATE machine SET is_in_maintenance = true WHERE id = $1', [away.id]);
-    expect((await admin.get(path)).body).toMatchObject({ laggingNodes: [] });
-    await reader.query('UPDATE machine SET is_in_maintenance = false WHERE id = $1', [away.id]);
   });
 
   it('does not hide that a change has failed on another node', async () => {

@@ -390,8 +390,8 @@ describe('the reports of nodes on stores and sites', () => {
     expect((await begin()).status).toBe(202);
     await eventually('the import to begin', 10_000, () => Promise.resolve(open.length === 1));
     expect(problemOf(await begin())).toMatchObject({
-      code: 'node-busy',
-      detail: 'filer-1 is already importing pages into shop.',
+      code: 'conflict',
+      detail: 'An import, a restore or a dump of shop is running.',
     });
     await open[0]?.();
     await eventually('the import to end', 10_000, async () => (await begin()).status === 202);

@@ -489,6 +489,7 @@ export const EXAMPLES: readonly string[] = [
   'operations list --state failed',
   `operations show ${ID}`,
   `operations follow ${ID}`,
+  `operations cancel ${ID}`,
 
   // Monitoring
   'alarms list',

@@ -31,7 +31,8 @@ export async function assertBelowDailyLimit(
   const runs = await rowsOf(
     tx,
     `SELECT operation_id FROM command WHERE type = $1 AND payload->>'site' = $2 AND created_at > $3
-       AND operation_id NOT IN (SELECT operation_id FROM site_restore) GROUP BY operation_id
+       AND operation_id NOT IN (SELECT operation_id FROM site_restore
+         UNION SELECT operation_id FROM command WHERE is_queued AND state = 'cancelled') GROUP BY operation_id
      HAVING bool_and(payload ?| '{paths,mailboxes}' AND payload->'databaseIds' = '[]'
        AND NOT coalesce(payload->'paths' ? $5, false)) = $4
      UNION SELECT operation_id FROM site_restore

@@ -69,7 +69,7 @@ export class SiteBackupsController {
   /** Backs up the site's files and databases now. */
   @Post()
   @HttpCode(202)
-  @Creates('not-found', 'node-busy')
+  @Creates('not-found')
   @Operates(SiteView)
   async create(
     @CurrentActor() actor: Actor,
@@ -88,7 +88,7 @@ export class SiteBackupsController {
    */
   @Post('restore')
   @HttpCode(202)
-  @Creates('not-found', 'node-busy')
+  @Creates('not-found')
   @Operates(SiteView)
   async restore(
     @CurrentActor() actor: Actor,

@@ -7,6 +7,7 @@ import { OutboxModule } from '../fleet/commands/outbox.module.js';
 import { RelayModule } from '../fleet/commands/relay.module.js';
 import { ClusterViewReader } from '../fleet/machine-documents/cluster-view.reader.js';
 import { MachineStatesModule } from '../fleet/machine-documents/machine-states.module.js';
+import { ObservationsModule } from '../fleet/observations/observations.module.js';
 import { DnsModule } from '../dns/dns.module.js';
 import { SitesModule } from '../sites/sites.module.js';
 import { SiteObjectsModule } from '../sites/objects/site-objects.module.js';
@@ -45,6 +46,7 @@ const SCHEDULE_STEP = { command: 'update the backup schedule', reason: 'it has c
     SiteMailModule,
     DnsModule,
     MachineStatesModule,
+    ObservationsModule,
     OutboxModule,
     RelayModule,
     RedisModule,

@@ -2,7 +2,6 @@ import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
 import { DomainError, OwnerConflict } from '#libs/errors';
 import { ChangesService } from '../changes/changes.service.js';
-import { assertNoTransfer } from '../databases/objects/database-transfers.js';
 import { CommandOutbox } from '../fleet/commands/command-outbox.js';
 import { assertSiteIsIdle } from '../site-imports/model/open-imports.js';
 import type { SiteEntity } from '../sites/model/site.entity.js';
@@ -11,6 +10,7 @@ import { SitesService } from '../sites/core/sites.service.js';
 import type { Actor } from '../platform/actor/actor.js';
 import { Clock } from '../platform/config/clock.js';
 import { lockUntilCommit } from '../platform/database/advisory-locks.js';
+import { rowsOf } from '../platform/database/rows-of.js';
 import { Transactor } from '../platform/database/transactor.js';
 import { OperationsService } from '../records/operations/operations.service.js';
 import { FormerObjects } from './former-objects.js';
@@ -164,8 +164,8 @@ export class SiteBackups {
 
   /** Prepares a backup, or a restore that needs no steps, which each node carries out with a single command. */
   private async prepareCommands(tx: EntityManager, actor: Actor, order: Order): Promise<PreparedOrder> {
-    const { site, holders, objects, skipped = [] } = order;
-    for (const { node } of holders) await assertNoTransfer(tx, node);
+    const { site, objects, skipped = [] } = order;
+    await assertNoOpenBackup(tx, site.name);
     const lines = [
       ...skipped.map(({ line }) => line),
       ...(objects === undefined ? [] : await this.formerObjects.restore(tx, actor, objects)),
@@ -207,6 +207,14 @@ export class SiteBackups {
       waitsFor = await this.outbox.add(tx, { ...command, type, payload, waitsFor });
     }
   }
+}
+
+/** One site must not fill the queue of a node. */
+async function assertNoOpenBackup(tx: EntityManager, site: string): Promise<void> {
+  const sql = `SELECT FROM command WHERE state IN ('pending', 'sent') AND type IN ('backup.create', 'backup.restore')
+    AND payload->>'site' = $1`;
+  if ((await rowsOf(tx, sql, [site])).length === 0) return;
+  throw new OwnerConflict(`A backup or a restore of ${site} is running.`, { hint: 'Wait until that has finished.' });
 }
 
 /** Mail and DNS zones are not in any page or script. */

@@ -11,6 +11,7 @@ import { ChangeControl } from './control/change-control.js';
 import type { Impact } from './impact.js';
 import { ImpactReader } from './impact-reader.js';
 import { LockoutControl } from './control/lockout-control.js';
+import { RepeatedChanges } from './repeated-changes.js';
 
 /** A change without its `work` function. */
 export type ChangeFrame = Omit<Change<unknown>, 'work'>;
@@ -43,9 +44,15 @@ export class ChangePropagator {
     private readonly impacts: ImpactReader,
     private readonly control: ChangeControl,
     private readonly lockout: LockoutControl,
+    private readonly repeated: RepeatedChanges,
   ) {}
 
-  async propagate(tx: EntityManager, asked: ChangeFrame, subject: OperationSubject): Promise<Propagated> {
+  async propagate(
+    tx: EntityManager,
+    asked: ChangeFrame,
+    subject: OperationSubject,
+    isChanged: boolean,
+  ): Promise<Propagated> {
     const trialSeconds = await this.lockout.findDeadline(tx, asked, subject);
     const frame = trialSeconds === undefined ? asked : { ...asked, confirmWithinSeconds: trialSeconds };
     if (frame.dryRun) {
@@ -59,10 +66,12 @@ export class ChangePropagator {
     if (trialSeconds !== undefined) await this.lockout.startTrial(tx, id, trialSeconds);
     const published = await this.publisher.publish(tx, id);
     const announced = (await frame.announce?.(tx, id)) ?? 0;
+    const isRepeated = !isChanged && published.length + announced === 0 && frame.operationId === undefined;
+    const resent = isRepeated ? await this.repeated.resend(tx, id) : 0;
     const impact = this.impacts.computeImpact(published);
     await this.control.guard(tx, frame, impact, id);
     const revision = await this.control.begin(tx, frame, id, impact);
-    if (frame.operationId === undefined) await this.startApplyStep(tx, id, published.length + announced);
+    if (frame.operationId === undefined) await this.startApplyStep(tx, id, published.length + announced + resent);
     const operation = await this.operations.get(id, tx);
     return { operation, plan: null, impact, revision, claims: claimsIn(published), trialSeconds };
   }

@@ -1,4 +1,5 @@
 import { Module } from '@nestjs/common';
+import { OutboxModule } from '../fleet/commands/outbox.module.js';
 import { SegmentModule } from '../fleet/segment/segment.module.js';
 import { MachinesModule } from '../fleet/machines/machines.module.js';
 import { AuditModule } from '../records/audit/audit.module.js';
@@ -9,6 +10,7 @@ import { ObservationsModule } from '../fleet/observations/observations.module.js
 import { OperationsModule } from '../records/operations/operations.module.js';
 import { RevisionModelModule } from './model/revision-model.module.js';
 import { ChangeAnswers } from './change-answers.js';
+import { RepeatedChanges } from './repeated-changes.js';
 import { ChangePropagator } from './change-propagator.js';
 import { ChangesService } from './changes.service.js';
 import { ChangeControl } from './control/change-control.js';
@@ -29,6 +31,7 @@ import { LockoutControl } from './control/lockout-control.js';
     MachinesModule,
     MachineStatesModule,
     ObservationsModule,
+    OutboxModule,
     RevisionModelModule,
     SegmentModule,
   ],
@@ -39,6 +42,7 @@ import { LockoutControl } from './control/lockout-control.js';
     ConfigurationKinds,
     ChangeAnswers,
     ChangePropagator,
+    RepeatedChanges,
     ImpactReader,
     ChangeControl,
     ChangeControlRepository,

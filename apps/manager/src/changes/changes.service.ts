@@ -73,13 +73,15 @@ export class ChangesService {
 
   /** Makes a change that nodes have to apply. An operation tracks their progress. */
   async apply<T>(change: Change<T>): Promise<ChangeResult<T>> {
-    const propagate: Propagate<T> = (tx, changed) => this.propagator.propagate(tx, change, subjectOf(changed));
+    const propagate: Propagate<T> = (tx, changed) =>
+      this.propagator.propagate(tx, change, subjectOf(changed), hasChanged(changed));
     return alone(await this.transact(change, [change], propagate));
   }
 
   /** Makes several changes atomically, with one operation and one configuration document per node. */
   async applyAll<T>(batch: ChangeBatch<T>): Promise<BatchResult<T>> {
-    const propagate = (tx: EntityManager): Promise<Propagated> => this.propagator.propagate(tx, batch, batch.subject);
+    const propagate: Propagate<T> = (tx, changed) =>
+      this.propagator.propagate(tx, batch, batch.subject, hasChanged(changed));
     return this.transact(batch, batch.changes, propagate, batch.prepare);
   }
 
@@ -116,7 +118,7 @@ export class ChangesService {
       for (const { work } of works) changed.push(await work(tx));
       for (const rule of this.rules) await rule(tx, frame);
       if (heard !== null) await this.segment.recordUnasked(tx, heard);
-      const isChanged = changed.some(({ before, after }) => JSON.stringify(before) !== JSON.stringify(after));
+      const isChanged = hasChanged(changed);
       const objects = changed.map(({ object }) => object);
       const result = { objects, changed, isChanged, ...(await propagate(tx, changed)) };
       if (heard === null && frame.insistOnAddresses === false && result.claims.length > 0) {
@@ -156,3 +158,6 @@ function subjectOf(changed: readonly Changed<unknown>[]): OperationSubject {
   if (first === undefined) throw new Error('The change returned no subject');
   return first.subject;
 }
+
+const hasChanged = (changed: readonly Changed<unknown>[]): boolean =>
+  changed.some(({ before, after }) => JSON.stringify(before) !== JSON.stringify(after));

@@ -23,6 +23,7 @@ import { OperationsModule } from '../records/operations/operations.module.js';
 import { StoreUsers } from '../storage/stores/store-users.js';
 import { StoresModule } from '../storage/stores/stores.module.js';
 import { SiteActivityController } from './activity/site-activity.controller.js';
+import { SiteActivity } from './activity/site-activity.service.js';
 import { ReplacementWatch } from './page-cache/replacement-watch.js';
 import { SiteCachesController } from './page-cache/site-caches.controller.js';
 import { SiteCaches } from './page-cache/site-caches.service.js';
@@ -124,6 +125,7 @@ import { SiteAvailabilities } from './core/site-availabilities.js';
     PoolGate,
     RollingNodes,
     RollWatch,
+    SiteActivity,
     SiteCaches,
     ReplacementWatch,
   ],

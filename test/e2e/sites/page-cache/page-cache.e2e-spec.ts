@@ -224,16 +224,13 @@ describe('an import', () => {
     expect(await restartsPhp(cluster.manager, 'shop', work)).toBe(isRestarted);
   });
 
-  it.each(['failed', null] as const)(
-    'succeeds although an app server answers the restart with %s',
-    async (applying) => {
-      [importing, two.applying] = ['succeeded', applying];
-      onTestFinished(() => resume(two));
-      const { state, steps } = (await startImport()).operation;
-      expect([state, steps.at(-1)?.state]).toEqual(['succeeded', 'skipped']);
-      expect(steps.at(-1)?.detail).toContain('Some app servers have not confirmed this');
-    },
-  );
+  it('succeeds with a warning if an app server fails to restart PHP', async () => {
+    [importing, two.applying] = ['succeeded', 'failed'];
+    onTestFinished(() => resume(two));
+    const { state, steps, warning } = (await startImport()).operation;
+    expect([state, steps.at(-1)?.state]).toEqual(['succeeded', 'skipped']);
+    expect(warning).toContain('Some app servers have not confirmed this');
+  });
 
   it('restarts PHP only after its end, even if the manager was restarted meanwhile', async () => {
     [importing, importId] = [null, ''];

@@ -1,11 +1,13 @@
 import type { Command } from 'commander';
-import type { Schemas } from '#libs/api-client';
+import { type Schemas, unwrap } from '#libs/api-client';
 import { secondsOf } from '../../change.js';
 import { inCliWords } from '../../cli-words.js';
+import { UsageError } from '../../exit-codes.js';
 import { listAll, type ListOptions } from '../../lookup.js';
 import { asList } from '../../options.js';
 import type { Column } from '../../output/table.js';
 import type { Session, SessionOf } from '../../session.js';
+import { siteOf } from '../sites/lookup/find-site.js';
 
 const COLUMNS: readonly Column<Schemas['OperationView']>[] = [
   { heading: 'ID', cell: ({ id }) => id },
@@ -21,7 +23,7 @@ function titleOf({ title, subject }: Schemas['OperationView']): string {
   return subject === null || subject.name === '' || title.includes(subject.name) ? title : `${title}: ${subject.name}`;
 }
 
-/** Adds `operations list | show | follow`. */
+/** Adds `operations list | show | follow | cancel`. */
 export function addOperations(program: Command, sessionOf: SessionOf): void {
   const noun = program.command('operations').description('inspect long-running operations');
 
@@ -54,6 +56,20 @@ export function addOperations(program: Command, sessionOf: SessionOf): void {
       const session = sessionOf(command);
       const ended = await session.follow(await session.operation(id), secondsOf(options.wait));
       printOperation(session, ended);
+    });
+
+  noun
+    .command('cancel <id>')
+    .description('cancel a backup, restore, dump or import that waits for its turn')
+    .action(async (operationId: string, _options: unknown, command: Command) => {
+      const session = sessionOf(command);
+      const { subject } = await session.operation(operationId);
+      if (subject?.type !== 'site' && subject?.type !== 'database')
+        throw new UsageError('Only an operation of a site or a database can be cancelled with this command.');
+      const site = await siteOf(session, subject.name.replace(/\/.*/, ''));
+      const params = { path: { id: site.body.id, operationId } };
+      const answer = await session.api.POST('/api/v1/sites/{id}/activity/{operationId}/cancel', { params });
+      printOperation(session, unwrap(answer).body);
     });
 }
 

@@ -93,7 +93,7 @@ export class RestoreWatch extends BackgroundLoop {
     }
     const awaited = progress.awaited === undefined ? await this.holds.readAwaited(tx, restore) : null;
     if (awaited !== null) return this.save(tx, restore, { ...progress, awaited });
-    const outcome = await this.holds.readOutcome(restore, step);
+    const outcome = await this.holds.readOutcome(tx, restore, step);
     if (outcome === null) return;
     const warnings = [...progress.warnings, ...(outcome.warnings ?? [])];
     return this.conclude(tx, { ...restore, progress: { ...progress, warnings } }, outcome);

@@ -3,9 +3,9 @@ import type { EntityManager } from 'typeorm';
 import { hasApplied, type MachineReport } from '#libs/contracts';
 import { MachineStatePublisher } from '../../fleet/machine-documents/machine-state-publisher.js';
 import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
+import { LaggingNodes } from '../../fleet/observations/watch/lagging-nodes.js';
 import { Clock } from '../../platform/config/clock.js';
 import { rowsOf } from '../../platform/database/rows-of.js';
-import { OperationsService } from '../../records/operations/operations.service.js';
 import { markPhpRestarted, markProcessesEnded } from '../../sites/model/cache-times.js';
 import { FormerObjects } from '../former-objects.js';
 import { takeBackRevival } from './former-databases.js';
@@ -25,7 +25,7 @@ export class SiteHolds {
     private readonly publisher: MachineStatePublisher,
     private readonly reports: Reports,
     private readonly formerObjects: FormerObjects,
-    private readonly operations: OperationsService,
+    private readonly lagging: LaggingNodes,
     private readonly clock: Clock,
   ) {}
 
@@ -74,6 +74,7 @@ export class SiteHolds {
 
   /** Returns the outcome of the step, or null while app servers are still stopping or starting the site. */
   async readOutcome(
+    tx: EntityManager,
     { operationId, siteId, progress }: SiteRestore,
     step: HoldStep,
   ): Promise<(StepOutcome & { warnings?: string[] }) | null> {
@@ -82,7 +83,7 @@ export class SiteHolds {
     // An agent that sends no reports may only hang, while its node still runs the site. So the restore waits for that
     // node, unless it is in maintenance or the directors find it down.
     const hasSilent = servers.some(({ report }) => report === null);
-    const lagging = hasSilent ? await this.operations.listLaggingNodes(operationId) : [];
+    const lagging = hasSilent ? await this.lagging.list(tx, operationId) : [];
     const behind = servers.flatMap(({ id, name, report }) => {
       if (report === null) return lagging.some((node) => node.name === name) ? `${name}: ${SILENT}` : [];
       const obstacle = findObstacle(report, awaited === undefined ? Infinity : (awaited[id] ?? 0), siteId);

@@ -95,7 +95,7 @@ export class StepCommands {
     if (step === 'mail') {
       const until = new Date(this.clock.now().getTime() + RESTORE_BEGINS_WITHIN_MS).toISOString();
       const payload = { ...parts, ...terms.mail, restores: 'mail', until } as const;
-      return this.outbox.add(tx, { ...command, type: 'backup.restore', payload });
+      return this.outbox.add(tx, { ...command, type: 'backup.restore', payload, continuesWork: true });
     }
     const payload = {
       ...parts,

@@ -30,7 +30,7 @@ export class DatabaseTransfersController {
    */
   @Post('dump')
   @HttpCode(202)
-  @Creates('not-found', 'node-unreachable', 'node-busy')
+  @Creates('not-found', 'node-unreachable')
   @Operates(databaseApi.bodies.view)
   async dump(
     @CurrentActor() actor: Actor,
@@ -48,7 +48,7 @@ export class DatabaseTransfersController {
    */
   @Post('import')
   @HttpCode(202)
-  @Creates('not-found', 'node-unreachable', 'node-busy')
+  @Creates('not-found', 'node-unreachable')
   @Operates(databaseApi.bodies.view)
   async import(
     @CurrentActor() actor: Actor,

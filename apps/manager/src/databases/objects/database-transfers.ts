@@ -3,7 +3,6 @@ import type { EntityManager } from 'typeorm';
 import { DomainError, OwnerConflict } from '#libs/errors';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
-import type { ReportingNode } from '../../fleet/node-reports/reports.js';
 import { readOwningSites } from '../../sites/objects/owning-site.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
@@ -43,7 +42,6 @@ export class DatabaseTransfers {
         const { writer, reason = '' } = services.get(spec.service) ?? {};
         if (!writer) throw new DomainError('node-unreachable', `No node serves the database ${name}. ${reason}`.trim());
         const { id: machineId, name: machineName } = writer.node;
-        await assertNoTransfer(tx, writer.node);
         await assertDatabaseIsIdle(tx, database);
         const site = (await readOwningSites(tx, [database]))(database);
         await assertSitesAreRecovered(tx, [site]);
@@ -61,22 +59,6 @@ export class DatabaseTransfers {
     });
     return { ...result, object: result.object.database, operation: result.object.operation };
   }
-}
-
-/** A node runs one of these long commands at a time, so that they neither overlap nor delay its configuration. */
-export async function assertNoTransfer(tx: EntityManager, { id, name }: ReportingNode): Promise<void> {
-  const open = await rowsOf(
-    tx,
-    `SELECT FROM command WHERE machine_id = $1 AND state IN ('pending', 'sent') AND waits_for IS NULL
-       AND type IN ('database.dump', 'database.import', 'cpanel.import', 'backup.create', 'backup.restore')`,
-    [id],
-  );
-  if (open.length === 0) return;
-  const hint = 'Wait until it has finished. A node runs one at a time.';
-  throw new DomainError('node-busy', `${name} is already running a dump, an import, a backup or a restore.`, {
-    hint,
-    forOwner: 'The server is already running a dump, an import, a backup or a restore. Try again when it has finished.',
-  });
 }
 
 /** A customer's dump runs on an app server, and the other transfers on the database's node, so they could overlap. */

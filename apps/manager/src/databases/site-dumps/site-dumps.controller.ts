@@ -28,7 +28,7 @@ export class SiteDumpsController {
   /** Writes a dump into the site's directory `dumps`. The result of the operation has the path in `file`. */
   @Post()
   @HttpCode(202)
-  @Creates('not-found', 'node-unreachable', 'node-busy')
+  @Creates('not-found', 'node-unreachable')
   @Operates(databaseApi.bodies.view)
   async create(
     @CurrentActor() actor: Actor,
@@ -44,7 +44,7 @@ export class SiteDumpsController {
   /** Loads a dump from the site's directory `dumps`, where the present contents are dumped first. */
   @Post('import')
   @HttpCode(202)
-  @Creates('not-found', 'node-unreachable', 'node-busy')
+  @Creates('not-found', 'node-unreachable')
   @Operates(databaseApi.bodies.view)
   async import(
     @CurrentActor() actor: Actor,

@@ -112,16 +112,6 @@ async function planGuard(
   if (writer === undefined) throw new DomainError('node-unreachable', `No node serves the database ${name}.`);
   const claim = (await readClaims(tx, 'database', [siteId])).find(({ objectId }) => objectId === id);
   if (claim === undefined) throw new OwnerConflict(`The data of the database ${name} was purged.`);
-  // A node runs only a few commands at once, and must keep some capacity for its configuration.
-  const open = await rowsOf(
-    tx,
-    `SELECT FROM command WHERE machine_id = $1 AND state IN ('pending', 'sent') AND type = 'database.guard-import'`,
-    [writer.id],
-  );
-  if (open.length > 0)
-    throw new DomainError('node-busy', 'The database service is busy with another import.', {
-      hint: 'Try again later.',
-    });
   return { id: ulid(), importUser: importUserOf(claim), node: writer };
 }
 
@@ -146,9 +136,6 @@ async function chooseAppServer(
   );
   if (able.length === 0) throw new DomainError('node-unreachable', "No app server can access the site's files now.");
   const open = await openImports(tx);
-  const idle = able.find(({ id }) => !open.some(({ machineId }) => machineId === id));
-  if (idle !== undefined) return idle;
-  throw new DomainError('node-busy', 'Every app server is busy with an import or a dump.', {
-    hint: 'Try again later.',
-  });
+  const countWork = ({ id }: ReportingNode): number => open.filter(({ machineId }) => machineId === id).length;
+  return able.reduce((best, node) => (countWork(node) < countWork(best) ? node : best));
 }

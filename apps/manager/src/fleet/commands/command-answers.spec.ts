@@ -78,6 +78,7 @@ class Record {
       state,
       stateRevision: 1,
       supersededBy: null,
+      isQueued: false,
       attempts: 1,
       nextAttemptAt: new Date(),
       outcome: null,

@@ -1,96 +1,16 @@
 import { Injectable, Logger } from '@nestjs/common';
-import { type CommandOutcome, type CommandType, hasSecretResult } from '#libs/contracts';
+import { type CommandOutcome, hasSecretResult } from '#libs/contracts';
 import type { EntityManager } from 'typeorm';
 import { SecretCipher } from '../../platform/secrets/secret-cipher.js';
-import type { OperationFailure } from '../../records/operations/operation.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import { type Command, lineOf } from './command.js';
-import { endingOf, failureOf, isResent } from './command-ending.js';
+import { endingOf, isResent, isStillFailing } from './command-ending.js';
 import { CommandOutbox } from './command-outbox.js';
 import { CommandRepository } from './command.repository.js';
+import { ASKED, findFailure, resultOf } from './operation-ending.js';
 import { withEncryptedResult } from './secret-results.js';
 import { SupersededCommands } from './superseded-commands.js';
 import { describePendingWork } from './pending-work.js';
-
-/** Commands whose result becomes the result of their operation. */
-const ASKED: readonly CommandType[] = [
-  'diagnosis.collect',
-  'service.control',
-  'ipvs.connections',
-  'health.probe',
-  'addresses.ask',
-  'network.change',
-  'network.confirm',
-  'network.undo',
-  'firewall.examine',
-  'health.trial',
-  'manager-pair.examine',
-  'identity-data.sync',
-  'filer.examine',
-  'import.examine',
-  'htaccess.examine',
-  'site.import',
-  'wordpress.install',
-  'database.dump',
-  'database.import',
-  'database.site-dump',
-  'cpanel.examine',
-  'account.unpack',
-  'account.fetch',
-  'account.read-site',
-  'account.copy-files',
-  'account.publish',
-  'mail.list-blocks',
-  'mail.measure-mailboxes',
-  'mail.list-queue',
-  'mail.trace',
-  'mail.test',
-  'mail.examine-cpanel',
-  'backup.test',
-  'backup.status',
-  'backup.list',
-  'backup.browse',
-];
-
-const isDecisive = ({ outcome }: Command): boolean => outcome !== null && !isResent(outcome);
-
-/** Returns the result of the operation's only query command. Document updates sent along with it are ignored. */
-function resultOf(commands: readonly Command[]): object | null {
-  const [only, ...others] = commands.filter((command) => isDecisive(command) && ASKED.includes(command.type));
-  return others.length === 0 ? (only?.outcome?.result ?? null) : null;
-}
-
-/** An operation can succeed although a removed or silent node lacks its configuration, but not without this work. */
-const REQUIRED_WORK: Partial<Record<Command['type'], string>> = {
-  'backup.create': 'backup',
-  'backup.run': 'backup',
-  'backup.restore': 'restore',
-  'backup.verify': 'verification',
-  'database.dump': 'dump',
-  'database.import': 'import',
-  'database.guard-import': 'import',
-  'database.site-dump': 'transfer',
-  'cpanel.import': 'import',
-  'site.import': 'import',
-  'account.unpack': 'import',
-  'account.fetch': 'import',
-  'account.fetch-part': 'import',
-  'account.copy-files': 'import',
-  'account.publish': 'import',
-  'wordpress.install': 'installation',
-};
-
-function findFailure(commands: readonly Command[]): OperationFailure | null {
-  const failed = commands.filter(isDecisive).find(({ outcome }) => outcome?.outcome !== 'succeeded');
-  const dropped = commands.find(({ outcome, type }) => outcome === null && type in REQUIRED_WORK);
-  if (failed === undefined && dropped !== undefined)
-    return {
-      code: 'interrupted',
-      message: `${dropped.machineName} did not finish the ${REQUIRED_WORK[dropped.type]}.`,
-      hint: 'Start it again.',
-    };
-  return failed?.outcome ? failureOf(failed, failed.outcome) : null;
-}
 
 /** A node's progress report for a command. */
 interface Progress {
@@ -118,8 +38,11 @@ export class CommandAnswers {
     if (command?.machineId !== machineId) return false;
     if (command.finishedAt !== null) return true;
     // If a node successfully applies a configuration that has since been superseded, the success is recorded. A failure
-    // is ignored, because the outcome of the newer configuration then decides the result.
-    if (command.state === 'superseded' && outcome.outcome !== 'succeeded') return true;
+    // is only kept, because the newer configuration may remove its cause.
+    if (command.state === 'superseded' && outcome.outcome !== 'succeeded') {
+      if (outcome.outcome === 'failed') await this.commands.keepOutcome(tx, command.id, outcome);
+      return true;
+    }
     if (isResent(outcome)) {
       await this.resend(tx, command, outcome);
       return true;
@@ -127,7 +50,8 @@ export class CommandAnswers {
     await this.conclude(tx, command, outcome);
     for (const id of await this.superseded.waitingFor(tx, command.id)) {
       const older = await this.commands.lock(tx, id);
-      if (older !== null) await this.conclude(tx, older, outcome);
+      if (older === null) continue;
+      await this.conclude(tx, older, older.outcome && isStillFailing(older.outcome, outcome) ? older.outcome : outcome);
     }
     return true;
   }
@@ -185,7 +109,7 @@ export class CommandAnswers {
   }
 
   /** Finishes an operation once all its commands have finished and no later step is waiting for a node. */
-  async endOperation(tx: EntityManager, operationId: string): Promise<void> {
+  async endOperation(tx: EntityManager, operationId: string, warning: string | null = null): Promise<void> {
     if (await this.commands.hasOpen(tx, operationId)) return;
     if (await this.commands.isDriven(tx, operationId)) return;
     const commands = await this.commands.ofOperation(tx, operationId);
@@ -196,7 +120,8 @@ export class CommandAnswers {
       return;
     }
     if (await this.commands.isAwaited(tx, operationId)) return;
-    await this.operations.succeed(operationId, resultOf(commands), tx, describePendingWork(commands));
+    const pending = `${warning ?? ''} ${describePendingWork(commands) ?? ''}`.trim();
+    await this.operations.succeed(operationId, resultOf(commands), tx, pending || null);
   }
 
   /** Finishes an operation without waiting for the remaining nodes. `warning` names them. */

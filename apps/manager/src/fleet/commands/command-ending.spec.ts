@@ -39,7 +39,7 @@ describe(failureOf.name, () => {
 
   it('states clearly when it is unknown whether the command took effect', () => {
     expect(
-      failureOf({ machineName: 'node-1', type: 'site.import' }, { outcome: 'interrupted', error: null }),
+      failureOf({ machineName: 'node-1', type: 'service.control' }, { outcome: 'interrupted', error: null }),
     ).toMatchObject({
       code: 'interrupted',
       hint: expect.stringContaining('may or may not have taken effect') as string,

@@ -7,6 +7,7 @@ import { Notifications } from '../../platform/database/notifications.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
 import type { Command, NewCommand, NewDocumentCommand } from './command.js';
 import { CommandEntity } from './command.entity.js';
+import { findLane } from './long-work.js';
 import { withPayloadStandIns } from './payload-secrets.js';
 import { SupersededCommands } from './superseded-commands.js';
 import { Rehearsal } from '../../platform/database/rehearsal.js';
@@ -14,7 +15,8 @@ import { OUTWARD_COMMANDS } from '../rehearsal/outward-commands.js';
 
 const nextId = monotonicFactory();
 
-type CommandRow = Omit<NewCommand, 'payload'> & Pick<CommandEntity, 'payload' | 'stateRevision'>;
+type CommandRow = Omit<NewCommand, 'payload'> &
+  Pick<CommandEntity, 'payload' | 'stateRevision'> & { readonly isQueued?: boolean };
 
 /** Stores commands in the caller's transaction, so that they exist only if their change is committed. */
 @Injectable()
@@ -30,7 +32,9 @@ export class CommandOutbox {
   /** Adds a step for the command to its operation. The operation finishes when all its commands are answered. */
   async add<T extends CommandType>(tx: EntityManager, command: NewCommand<T>): Promise<string> {
     commandPayloads[command.type].parse(withPayloadStandIns(command.type, command.payload));
-    return this.insert(tx, { ...command, stateRevision: null });
+    // A command that continues the work of another one has had its turn with that one.
+    const isQueued = findLane(command.type) !== undefined && !command.waitsFor && command.continuesWork !== true;
+    return this.insert(tx, { ...command, stateRevision: null, isQueued });
   }
 
   /** Like `add`, for a document that the caller has validated and stored. The command only points at the document. */
@@ -62,6 +66,7 @@ export class CommandOutbox {
       operationId,
       stateRevision,
       waitsFor: command.waitsFor ?? null,
+      isQueued: command.isQueued ?? false,
       step: step.name,
       state: 'pending',
       attempts: 0,

@@ -7,6 +7,7 @@ import { RedisRuns } from '../../platform/redis/redis-runs.js';
 import { type Command, lineOf } from './command.js';
 import { CommandEnvelopes } from './command-envelopes.js';
 import { CommandQueues } from './command-queues.js';
+import { CommandTurns } from './command-turns.js';
 import { CommandRepository } from './command.repository.js';
 
 const POLL_MS = 500;
@@ -26,6 +27,7 @@ export class CommandRelay extends BackgroundLoop {
     private readonly term: ManagerTerm,
     private readonly notifications: Notifications,
     private readonly envelopes: CommandEnvelopes,
+    private readonly turns: CommandTurns,
   ) {
     super(POLL_MS, 0, 'Commands cannot be sent');
     this.runs.onConnected(async ({ isNew }) => {
@@ -46,6 +48,9 @@ export class CommandRelay extends BackgroundLoop {
 
   protected async work(): Promise<void> {
     if (!this.runs.isReady) return;
+    await this.turns.advance().catch((error: unknown) => {
+      this.complaints.warn(`Queued commands cannot begin: ${messageOf(error)}`);
+    });
     const claimed = await this.commands.claim(this.term.epoch);
     for (const command of claimed) await this.send(command);
     if (claimed.length > 0) this.runSoon();

@@ -37,6 +37,9 @@ export class CommandEntity {
   @Column('char', { length: 26, nullable: true })
   waitsFor!: string | null;
 
+  @Column('boolean')
+  isQueued!: boolean;
+
   @Column('int')
   attempts!: number;
 

@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { type CommandOutcome, listHashes, type ListHashes } from '#libs/contracts';
+import { type CommandOutcome, type CommandType, listHashes, type ListHashes } from '#libs/contracts';
 import { type EntityManager, In, IsNull } from 'typeorm';
 import { Clock } from '../../platform/config/clock.js';
 import { preparedRows, readEntities } from '../../platform/database/prepared.js';
@@ -10,6 +10,7 @@ import type { Command, CommandState, NamedCommand } from './command.js';
 import type { CommandsQuery } from './commands-query.dto.js';
 import { CommandEntity } from './command.entity.js';
 import { retryDelayMs } from './retry-schedule.js';
+import type { OpenCommand } from './plan-turns.js';
 import { IN_LOCK_ORDER } from './command-locks.js';
 import { HAS_UNSUPPORTED_AGENT } from '../machines/unsupported-agents.js';
 
@@ -22,6 +23,16 @@ const LIST: ListRules<CommandEntity> = {
   filters: { nodeId: 'machine_id', operationId: 'operation_id', state: 'state' },
 };
 const BATCH = 100;
+
+/** SQL that is true if a task, such as a drain or a site move, ends the operation, and not the outcomes of its commands. */
+export const isDrivenSql = (operationId: string): string =>
+  `EXISTS (SELECT FROM node_task WHERE operation_id = ${operationId}
+     UNION ALL SELECT FROM drain WHERE operation_id = ${operationId}
+     UNION ALL SELECT FROM site_move WHERE operation_id = ${operationId}
+     UNION ALL SELECT FROM writer_role_order WHERE move->>'operationId' = ${operationId}
+     UNION ALL SELECT FROM site_roll_operation WHERE operation_id = ${operationId}
+     UNION ALL SELECT FROM site_restore WHERE operation_id = ${operationId}
+     UNION ALL SELECT FROM site_replacement WHERE operation_id = ${operationId})`;
 
 @Injectable()
 export class CommandRepository {
@@ -54,7 +65,7 @@ export class CommandRepository {
         `SELECT command.id, command.attempts FROM command JOIN machine ON machine.id = command.machine_id
          WHERE command.state IN ('pending', 'sent') AND next_attempt_at <= $1 AND machine.state IN ('member', 'leaving')
            AND NOT (${HAS_UNSUPPORTED_AGENT})
-           AND waits_for IS NULL AND EXISTS (SELECT FROM cluster WHERE epoch = $3)
+           AND waits_for IS NULL AND NOT is_queued AND EXISTS (SELECT FROM cluster WHERE epoch = $3)
          ORDER BY command.id LIMIT $2 FOR UPDATE OF command SKIP LOCKED`,
         [now, BATCH, epoch],
       );
@@ -107,6 +118,28 @@ export class CommandRepository {
     ]);
   }
 
+  /** Stores the outcome of a command without finishing it. */
+  async keepOutcome(tx: EntityManager, id: string, outcome: CommandOutcome): Promise<void> {
+    await tx.query('UPDATE command SET outcome = $2 WHERE id = $1', [id, JSON.stringify(outcome)]);
+  }
+
+  /** Lists the unanswered commands of these types that wait for no other command, oldest first. */
+  listOpen(types: readonly CommandType[]): Promise<OpenCommand[]> {
+    return preparedRows(
+      this.transactor.reader,
+      `SELECT id, type, machine_id AS "machineId", machine_name AS "machineName", operation_id AS "operationId", step,
+         is_queued AS "isQueued", created_at AS "createdAt"
+       FROM command WHERE state IN ('pending', 'sent') AND type = ANY ($1) AND waits_for IS NULL ORDER BY id`,
+      [types],
+    );
+  }
+
+  /** Locks and returns the commands of an operation that wait for their turn. */
+  lockQueued(tx: EntityManager, operationId: string): Promise<Command[]> {
+    const clause = `WHERE operation_id = $1 AND is_queued AND finished_at IS NULL ${IN_LOCK_ORDER}`;
+    return readEntities(tx, CommandEntity, clause, [operationId]);
+  }
+
   /** Locks and returns the commands that wait for the success of this one. */
   lockFollowers(tx: EntityManager, id: string): Promise<Command[]> {
     return readEntities(tx, CommandEntity, `WHERE waits_for = $1 AND finished_at IS NULL ${IN_LOCK_ORDER}`, [id]);
@@ -117,7 +150,7 @@ export class CommandRepository {
     const { until } = payload as { readonly until?: string };
     const waitedMs = waitedUntil.getTime() - createdAt.getTime();
     const moved = until === undefined ? {} : { until: new Date(Date.parse(until) + waitedMs) };
-    await tx.query('UPDATE command SET waits_for = NULL, payload = payload || $2 WHERE id = $1', [
+    await tx.query('UPDATE command SET waits_for = NULL, is_queued = false, payload = payload || $2 WHERE id = $1', [
       id,
       JSON.stringify(moved),
     ]);
@@ -172,21 +205,7 @@ export class CommandRepository {
     return (await rowsOf(tx, sql, [operationId])).length > 0;
   }
 
-  /**
-   * True if this operation is finished by a task, such as a drain or a site move, and not by the outcomes of its
-   * commands.
-   */
   async isDriven(tx: EntityManager, operationId: string): Promise<boolean> {
-    const rows = await rowsOf(
-      tx,
-      `SELECT 1 FROM node_task WHERE operation_id = $1 UNION ALL SELECT 1 FROM drain WHERE operation_id = $1
-       UNION ALL SELECT 1 FROM site_move WHERE operation_id = $1
-       UNION ALL SELECT 1 FROM writer_role_order WHERE move->>'operationId' = $1
-       UNION ALL SELECT 1 FROM site_roll_operation WHERE operation_id = $1
-       UNION ALL SELECT 1 FROM site_restore WHERE operation_id = $1
-       UNION ALL SELECT 1 FROM site_replacement WHERE operation_id = $1`,
-      [operationId],
-    );
-    return rows.length > 0;
+    return (await rowsOf(tx, `SELECT 1 WHERE ${isDrivenSql('$1')}`, [operationId])).length > 0;
   }
 }

@@ -18,6 +18,8 @@ export interface NewCommand<T extends CommandType = CommandType> {
   readonly step: { readonly name: string; readonly title: string };
   /** The id of a command of the same operation. This command is sent if that one succeeds, and cancelled otherwise. */
   readonly waitsFor?: string | null;
+  /** Set for a later step of work that has begun, so that it is not queued. */
+  readonly continuesWork?: boolean;
 }
 
 /** A command that delivers a stored revision of a node's document. */
@@ -37,6 +39,8 @@ export interface Command {
   readonly state: CommandState;
   readonly stateRevision: number | null;
   readonly supersededBy: string | null;
+  /** True while a long command waits for its turn on its node. */
+  readonly isQueued: boolean;
   readonly attempts: number;
   readonly nextAttemptAt: Date;
   readonly outcome: CommandOutcome | null;

@@ -10,6 +10,7 @@ import { CommandEnvelopes } from './command-envelopes.js';
 import { CommandPayloads } from './command-payloads.js';
 import { CommandQueues } from './command-queues.js';
 import { CommandRelay } from './command-relay.js';
+import { CommandTurns } from './command-turns.js';
 import { CommandRepository } from './command.repository.js';
 import { OutboxModule } from './outbox.module.js';
 
@@ -24,7 +25,15 @@ import { OutboxModule } from './outbox.module.js';
     SecretsModule,
     StoredDocumentsModule,
   ],
-  providers: [CommandRepository, CommandPayloads, CommandEnvelopes, CommandQueues, CommandRelay, CommandAnswers],
-  exports: [CommandRepository, CommandPayloads, CommandQueues, CommandRelay, CommandAnswers],
+  providers: [
+    CommandRepository,
+    CommandPayloads,
+    CommandEnvelopes,
+    CommandQueues,
+    CommandRelay,
+    CommandAnswers,
+    CommandTurns,
+  ],
+  exports: [CommandRepository, CommandPayloads, CommandQueues, CommandRelay, CommandAnswers, CommandTurns],
 })
 export class RelayModule {}

@@ -56,6 +56,7 @@ import { StatusWatch } from './watch/status-watch.js';
     ReportedAlarmsWatch,
   ],
   exports: [
+    LaggingNodes,
     ReportIntake,
     ObservationsService,
     CurrentObservations,

@@ -15,6 +15,8 @@ import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
 import { CommandPayloads } from '../../fleet/commands/command-payloads.js';
 import { CommandQueues } from '../../fleet/commands/command-queues.js';
 import { CommandRepository } from '../../fleet/commands/command.repository.js';
+import { CommandTurns } from '../../fleet/commands/command-turns.js';
+import { LONG_WORK } from '../../fleet/commands/long-work.js';
 import { repeatAfterDeadlock } from '../../platform/database/deadlocks.js';
 
 type AskedObject = { readonly id: string; readonly revision: number };
@@ -29,6 +31,7 @@ export class CommandsService {
     private readonly outbox: CommandOutbox,
     private readonly queues: CommandQueues,
     private readonly answers: CommandAnswers,
+    private readonly turns: CommandTurns,
     private readonly changes: ChangesService,
     private readonly operations: OperationsService,
     private readonly transactor: Transactor,
@@ -75,6 +78,12 @@ export class CommandsService {
   /** Cancels a command that the node has not started yet. */
   async cancel(id: string, userName: string): Promise<Command> {
     const command = await this.get(id);
+    if (command.type in LONG_WORK) {
+      await repeatAfterDeadlock(() =>
+        this.transactor.run((tx) => this.turns.cancel(tx, command.operationId, userName)),
+      );
+      return this.get(id);
+    }
     if (command.type !== 'service.control' && command.type !== 'diagnosis.collect') {
       throw new DomainError(
         'conflict',

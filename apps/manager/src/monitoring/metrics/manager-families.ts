@@ -17,7 +17,8 @@ interface Row {
 /** Reads all database-backed metrics of the manager in one query. */
 const QUESTION = `
   SELECT 'commands' AS name, state AS label, count(*) AS value FROM command WHERE state IN ('pending', 'sent') GROUP BY state
-  UNION ALL SELECT 'relay_lag_seconds', '', coalesce(extract(epoch FROM $1 - min(created_at)), 0) FROM command WHERE state = 'pending'
+  UNION ALL SELECT 'relay_lag_seconds', '', coalesce(extract(epoch FROM $1 - min(created_at)), 0) FROM command
+    WHERE state = 'pending' AND NOT is_queued
   UNION ALL SELECT 'operations_running', '', count(*) FROM operation WHERE state = 'running'
   UNION ALL SELECT 'alarms_open', severity, count(*) FROM alarm WHERE cleared_at IS NULL GROUP BY severity
   UNION ALL SELECT 'webhook_deliveries_waiting', '', count(*) FROM webhook_delivery WHERE state = 'pending'`;

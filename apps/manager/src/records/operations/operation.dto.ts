@@ -1,4 +1,4 @@
-import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
+import { ApiProperty } from '@nestjs/swagger';
 import { IsIn, Matches } from 'class-validator';
 import { adviceOf, describeCodeToOwner, type Remedy } from '#libs/errors';
 import { ListQuery } from '../../platform/http/lists/list.dto.js';
@@ -74,14 +74,6 @@ export class FailureView {
   remedy?: Remedy;
 }
 
-export class LaggingNodeView {
-  name!: string;
-
-  /** Null while the node has not answered. Otherwise why it could not apply the change. */
-  @ApiProperty({ type: String, nullable: true })
-  failure!: string | null;
-}
-
 /** A long-running task with its progress and outcome. */
 export class OperationView extends ObjectView {
   @ApiProperty({ example: 'virtual-service.create' })
@@ -115,8 +107,8 @@ export class OperationView extends ObjectView {
   error!: FailureView | null;
 
   /**
-   * Work that is still pending although the operation succeeded, such as a change that an unreachable node will receive
-   * when it reconnects.
+   * Work that is still pending although the operation succeeded, such as a change that a node which serves nobody will
+   * receive when it reconnects.
    */
   @ApiProperty({
     type: String,
@@ -124,13 +116,6 @@ export class OperationView extends ObjectView {
     example: 'node-4 has not reported since 14:02; it will get this change when it reconnects.',
   })
   warning!: string | null;
-
-  /**
-   * The nodes that lack the change although the operation succeeded, and that clients may still reach. Only
-   * `GET /operations/{id}` has this field, and only with a warning. It changes without a new revision.
-   */
-  @ApiPropertyOptional({ type: [LaggingNodeView] })
-  laggingNodes?: LaggingNodeView[];
 
   finishedAt!: Date | null;
 }

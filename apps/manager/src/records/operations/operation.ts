@@ -92,9 +92,3 @@ export function percentOf(steps: readonly { readonly state: StepState }[]): numb
   const done = steps.reduce((sum, { state }) => sum + (state === 'pending' ? 0 : state === 'running' ? 0.5 : 1), 0);
   return Math.round((done / steps.length) * 100);
 }
-
-/** A node that lacks the change of an operation that has succeeded. `failure` is null while the node has not answered. */
-export interface LaggingNode {
-  readonly name: string;
-  readonly failure: string | null;
-}

@@ -3,7 +3,6 @@ import { Controller, Get, Query, Req, Res } from '@nestjs/common';
 import { ApiHeader, ApiProduces, ApiResponse, ApiTags } from '@nestjs/swagger';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { Actor } from '../../platform/actor/actor.js';
-import { isForOwner } from '../../platform/actor/audience.js';
 import { CurrentActor, OpenToCustomers, RequireScope } from '../../platform/actor/auth.decorators.js';
 import { assertMayFollow } from '../../platform/actor/customers.js';
 import { etagOf } from '../../platform/http/headers/etag.js';
@@ -48,8 +47,7 @@ export class OperationsController {
     const operation = await this.operations.get(id);
     assertMayFollow(actor, operation);
     void reply.header('etag', etagOf(operation.revision));
-    if (operation.warning === null || isForOwner()) return toOperationView(operation);
-    return Object.assign(toOperationView(operation), { laggingNodes: await this.operations.listLaggingNodes(id) });
+    return toOperationView(operation);
   }
 
   /**

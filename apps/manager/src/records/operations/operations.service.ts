@@ -7,7 +7,6 @@ import { Transactor } from '../../platform/database/transactor.js';
 import {
   isFinished,
   isMeasured,
-  type LaggingNode,
   type LogEntry,
   type NewOperation,
   type Operation,
@@ -26,9 +25,6 @@ const POLL_MS = 500;
  */
 @Injectable()
 export class OperationsService {
-  /** The module that observes the nodes replaces this at startup. */
-  listLaggingNodes: (operationId: string) => Promise<LaggingNode[]> = () => Promise.resolve([]);
-
   constructor(
     private readonly operations: OperationRepository,
     private readonly transactor: Transactor,

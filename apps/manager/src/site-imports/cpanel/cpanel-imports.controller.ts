@@ -31,7 +31,7 @@ export class CpanelImportsController {
    */
   @Post()
   @HttpCode(202)
-  @Creates('not-found', 'node-unreachable', 'node-busy')
+  @Creates('not-found', 'node-unreachable')
   @Operates(SiteView)
   async begin(
     @CurrentActor() actor: Actor,

@@ -11,7 +11,6 @@ import type { Actor } from '../../platform/actor/actor.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import { invalidInput } from '../../platform/http/problems/validation.pipe.js';
 import { OperationsService } from '../../records/operations/operations.service.js';
-import { assertNoTransfer } from '../../databases/objects/database-transfers.js';
 import { findOnlyService, noDatabaseService } from '../../databases/objects/databases.service.js';
 import { readClaims } from '../../databases/model/claims.js';
 import { ServiceConditions } from '../../databases/status/service-conditions.js';
@@ -58,7 +57,6 @@ export class CpanelImports {
       changes,
       notes,
       audited: payload,
-      check: (tx) => assertNoTransfer(tx, node),
       command: writer && { type: 'cpanel.import', payload, title: `Load the databases on ${node.name}` },
     });
   }

@@ -2,24 +2,18 @@ import type { EntityManager } from 'typeorm';
 import { DomainError } from '#libs/errors';
 import { severalWebRoots, tooLargeForSite } from '#libs/sites';
 import type { SiteEntity } from '../../sites/model/site.entity.js';
-import { assertNodeIsIdle, assertSiteIsIdle } from '../model/open-imports.js';
+import { assertSiteIsIdle } from '../model/open-imports.js';
 import { hasOrigin } from '../model/site-origins.js';
 import type { ImportExaminationView } from './site-import.dto.js';
 
-/** Throws if the site or its node cannot take an import now, whatever the source contains. */
-export async function assertImportable(
-  tx: EntityManager,
-  site: SiteEntity,
-  machine: { readonly id: string; readonly name: string },
-  from: string | undefined,
-): Promise<void> {
+/** Throws if the site cannot take an import now, whatever the source contains. */
+export async function assertImportable(tx: EntityManager, site: SiteEntity, from: string | undefined): Promise<void> {
   if (from === undefined && site.documentRoot !== '' && (await hasOrigin(tx, site.id)))
     throw new DomainError(
       'conflict',
       `${site.name} has its former home directory in html, and serves ${site.documentRoot} in it.`,
       { hint: 'Repeat the import of its account, or name the directory that replaces html with "from".' },
     );
-  await assertNodeIsIdle(tx, machine);
   await assertSiteIsIdle(tx, site);
 }
 

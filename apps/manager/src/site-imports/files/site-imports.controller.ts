@@ -32,7 +32,7 @@ export class SiteImportsController {
    */
   @Post('examine')
   @HttpCode(200)
-  @Creates('not-found', 'node-unreachable', 'encoding-required', 'node-busy', 'command-timeout')
+  @Creates('not-found', 'node-unreachable', 'encoding-required', 'command-timeout')
   @Shows(ImportExaminationView, 200, 'The available sources, and what would be imported.')
   examine(
     @CurrentActor() actor: Actor,
@@ -48,7 +48,7 @@ export class SiteImportsController {
    */
   @Post()
   @HttpCode(202)
-  @Creates('not-found', 'node-unreachable', 'node-busy')
+  @Creates('not-found', 'node-unreachable')
   @Operates(SiteView)
   async begin(
     @CurrentActor() actor: Actor,

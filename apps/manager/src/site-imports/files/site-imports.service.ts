@@ -57,7 +57,7 @@ export class SiteImports {
     const { machine, roomBytes } = await this.placeOf(site, this.transactor.reader);
     const { id: machineId, name: machineName } = machine;
     const names = encodingFor(machine, encoding);
-    if (isStrict) await assertImportable(this.transactor.reader, site, machine, from);
+    if (isStrict) await assertImportable(this.transactor.reader, site, from);
     const examination = await this.questions
       .queryNode(actor, {
         machineId,
@@ -90,7 +90,7 @@ export class SiteImports {
         await lockUntilCommit(tx, 'hosting');
         const site = await this.sites.getUnarchived(siteId);
         const { machine, store, roomBytes } = await this.placeOf(site, tx);
-        await assertImportable(tx, site, machine, from);
+        await assertImportable(tx, site, from);
         const { id: machineId, name: machineName } = machine;
         const subject = { type: 'site', id: site.id, name: site.name };
         const operation = await this.operations.create(tx, {

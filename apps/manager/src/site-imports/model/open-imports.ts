@@ -53,14 +53,3 @@ export async function assertNoMailImport(
     hint: 'Wait until that has finished.',
   });
 }
-
-/** A node runs one import at a time, so that long imports cannot delay its configuration updates. */
-export async function assertNodeIsIdle(
-  tx: EntityManager,
-  machine: { readonly id: string; readonly name: string },
-): Promise<void> {
-  const open = (await openImports(tx)).find(({ machineId }) => machineId === machine.id);
-  if (open === undefined) return;
-  const hint = 'Wait for that import to finish. A node runs one import at a time.';
-  throw new DomainError('node-busy', `${machine.name} is already importing pages into ${open.site}.`, { hint });
-}

@@ -24,6 +24,12 @@ const OF_SITE = `id = ANY (ARRAY(SELECT o.id FROM site s JOIN operation o ON o.s
 const WITHOUT_MOVES = { sql: 'kind <> ALL (?)', value: ['site.move', 'site.cancel-move', 'site.release'] };
 const LAST_NOTES = `SELECT id, ARRAY(SELECT note FROM operation_log WHERE operation_id = id AND note IS NOT NULL ORDER BY position DESC LIMIT 200) AS lines
   FROM unnest($1::char(26)[]) id`;
+const QUEUED = `SELECT operation_id AS id FROM command WHERE state = 'pending' AND is_queued`;
+
+export async function isOfSite(tx: EntityManager, siteId: string, operationId: string): Promise<boolean> {
+  const sql = `SELECT FROM operation WHERE id = $2 AND ${OF_SITE.replace('?', '$1')}`;
+  return (await rowsOf(tx, sql, [siteId, operationId])).length > 0;
+}
 
 /** Lists the operations of a site. A customer gets only the title and the state of those that others have started. */
 export async function readActivity(
@@ -39,19 +45,20 @@ export async function readActivity(
   );
   const logs = await rowsOf<{ id: string; lines: string[] }>(reader, LAST_NOTES, [readable.map(({ id }) => id)]);
   const linesById = new Map(logs.map(({ id, lines }) => [id, lines.toReversed()]));
+  const queuedIds = new Set((await rowsOf<{ id: string }>(reader, QUEUED)).map(({ id }) => id));
   return {
     page,
     items: items.map((operation) => {
       const lines = linesById.get(operation.id);
       const details = lines === undefined ? { userName: null, notes: [], error: null } : toDetails(operation, lines);
-      return { ...toSummary(operation, now), ...details };
+      return { ...toSummary(operation, now), ...details, isQueued: queuedIds.has(operation.id) };
     }),
   };
 }
 
 type Details = Pick<SiteActivityView, 'userName' | 'notes' | 'error'>;
 
-function toSummary(operation: OperationEntity, now: Date): Omit<SiteActivityView, keyof Details> {
+function toSummary(operation: OperationEntity, now: Date): Omit<SiteActivityView, keyof Details | 'isQueued'> {
   const { id, kind, title, state, createdAt, finishedAt, subjectType, subjectName } = operation;
   const objectName = subjectType === 'site' ? null : (subjectName?.replace(/^[^/]*\//, '') ?? null);
   const durationMs = Math.max(0, (finishedAt ?? now).getTime() - createdAt.getTime());

@@ -19,6 +19,9 @@ export class SiteActivityView {
   @ApiProperty({ enum: OPERATION_STATES, enumName: 'OperationState' })
   state!: OperationState;
 
+  /** True while the operation waits for its turn on a node. It can be cancelled until then. */
+  isQueued!: boolean;
+
   /** Who started the operation. Null if the caller may not read the operation itself. */
   userName!: string | null;
 

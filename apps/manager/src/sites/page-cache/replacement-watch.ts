@@ -3,6 +3,8 @@ import { messageOf } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { ChangesService } from '../../changes/changes.service.js';
 import { CommandAnswers } from '../../fleet/commands/command-answers.js';
+import { MachineStatePublisher } from '../../fleet/machine-documents/machine-state-publisher.js';
+import { LaggingNodes } from '../../fleet/observations/watch/lagging-nodes.js';
 import { SYSTEM_ACTOR } from '../../platform/actor/system-actor.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
@@ -14,7 +16,7 @@ import { OperationsService } from '../../records/operations/operations.service.j
 import { markPhpRestarted } from '../model/cache-times.js';
 
 const POLL_MS = 1000;
-/** The data is in place by then, so a node that is down or busy must not hold up the operation for long. */
+/** The data is in place by then, so a node that is down must not hold up the operation for long. */
 const PATIENCE_SECONDS = 10;
 const STEP = { name: 'restart-php', title: 'Restart PHP and purge the page cache' };
 
@@ -58,6 +60,8 @@ export class ReplacementWatch extends BackgroundLoop {
     private readonly changes: ChangesService,
     private readonly operations: OperationsService,
     private readonly answers: CommandAnswers,
+    private readonly lagging: LaggingNodes,
+    private readonly publisher: MachineStatePublisher,
     private readonly notifications: Notifications,
     private readonly transactor: Transactor,
   ) {
@@ -84,7 +88,14 @@ export class ReplacementWatch extends BackgroundLoop {
   private async advance(replacement: Replacement): Promise<void> {
     const { siteName, mayHaveChanged, restartId, restartState, isOverdue } = replacement;
     if (restartId === null && siteName !== null && mayHaveChanged) await this.restart(replacement, siteName);
-    else if (restartState === null || isFinished(restartState) || isOverdue === true) await this.conclude(replacement);
+    else if (restartId === null || restartState === null || isFinished(restartState)) await this.conclude(replacement);
+    else if (isOverdue === true && !(await this.isAwaited(restartId))) await this.conclude(replacement);
+  }
+
+  /** Whether visitors may still get cached pages or compiled scripts of the former data from some node. */
+  private async isAwaited(restartId: string): Promise<boolean> {
+    const { reader } = this.transactor;
+    return (await this.lagging.list(reader, restartId)).length > 0 || this.publisher.holdsBack(reader, restartId);
   }
 
   private async restart({ operationId, siteId }: Replacement, name: string): Promise<void> {
@@ -111,13 +122,14 @@ export class ReplacementWatch extends BackgroundLoop {
       // A node's answer to a document of this operation holds the same lock, so one of the two ends the operation.
       await tx.query('SELECT FROM operation WHERE id = $1 FOR UPDATE', [operationId]);
       await tx.query('DELETE FROM site_replacement WHERE operation_id = $1', [operationId]);
+      const pending = `Some app servers have not confirmed this; see the operation ${restartId}.`;
       if (restartId !== null && !isFinished((await this.operations.get(operationId, tx)).state)) {
-        const pending = `Some app servers have not confirmed this; see the operation ${restartId}.`;
         await this.operations.addStep(tx, operationId, STEP);
         if (restartState === 'succeeded') await this.operations.complete(operationId, STEP.name, undefined, tx);
         else await this.operations.skip(operationId, STEP.name, pending, tx);
       }
-      await this.answers.endOperation(tx, operationId);
+      const isUnconfirmed = restartId !== null && restartState !== 'succeeded';
+      await this.answers.endOperation(tx, operationId, isUnconfirmed ? `${STEP.title}: ${pending}` : null);
     });
   }
 }

@@ -3,6 +3,7 @@ import type { EntityManager } from 'typeorm';
 import { CommandAnswers } from '../../fleet/commands/command-answers.js';
 import { MachineStatePublisher } from '../../fleet/machine-documents/machine-state-publisher.js';
 import { MachineStateRepository } from '../../fleet/machine-documents/machine-state.repository.js';
+import { describeLag, describeUnconfirmed, LaggingNodes } from '../../fleet/observations/watch/lagging-nodes.js';
 import { SYSTEM } from '../../platform/actor/system-actor.js';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Notifications } from '../../platform/database/notifications.js';
@@ -25,6 +26,7 @@ export class RollWatch extends BackgroundLoop {
   constructor(
     private readonly gate: PoolGate,
     private readonly nodes: RollingNodes,
+    private readonly lagging: LaggingNodes,
     private readonly states: MachineStateRepository,
     private readonly publisher: MachineStatePublisher,
     private readonly answers: CommandAnswers,
@@ -87,8 +89,15 @@ export class RollWatch extends BackgroundLoop {
     const isOpen = nodes.some(({ waiting, taking }) =>
       [waiting, taking].some((one) => one?.operations.includes(id) === true),
     );
-    const halt = isOpen ? haltOf(nodes) : null;
-    if (isOpen && halt === null) return this.operations.explain(id, ROLL_STEP.name, reason, tx);
+    // A wave carries the changes of several operations, and the waves do not wait for a node that has fallen silent.
+    const silent = isOpen ? [] : (await this.lagging.listOfOthers(tx, id)).filter(({ silence }) => silence !== null);
+    const halt = isOpen
+      ? haltOf(nodes)
+      : silent.some(({ isOverdue }) => isOverdue)
+        ? describeUnconfirmed(silent)
+        : null;
+    if (halt === null && (isOpen || silent.length > 0))
+      return this.operations.explain(id, ROLL_STEP.name, isOpen ? reason : silent.map(describeLag).join(' '), tx);
     await tx.query('DELETE FROM site_roll_operation WHERE operation_id = $1', [id]);
     if (halt !== null) {
       await this.operations.failStep(id, ROLL_STEP.name, halt.message, tx);

@@ -53,7 +53,8 @@ function findWaitingJobs(tx: EntityManager): Promise<{ id: string; isInstalled: 
      JOIN site s ON s.id = job.body ->> 'site_id' AND s.state <> 'archived'
      CROSS JOIN LATERAL (
        SELECT bool_or(coalesce(later.outcome ->> 'outcome', '') = 'succeeded') AS "isInstalled",
-         bool_and(coalesce(later.outcome ->> 'outcome', '') IN ('failed', 'refused')) AS "hasFailed"
+         bool_and(coalesce(later.outcome ->> 'outcome', '') IN ('failed', 'refused')
+           OR later.state = 'cancelled' AND later.attempts = 0) AS "hasFailed"
        FROM command later
        WHERE later.type = own.type AND later.created_at >= own.created_at AND later.payload ->> 'site' = s.name) ended
      WHERE r.action = 'site.install-wordpress'

@@ -29,7 +29,7 @@ export class WordpressController {
   /** Installs WordPress and its cron job. The site's previous pages are kept next to the new ones. */
   @Post()
   @HttpCode(202)
-  @Creates('not-found', 'node-busy')
+  @Creates('not-found')
   @Operates(SiteView)
   async install(
     @CurrentActor() actor: Actor,

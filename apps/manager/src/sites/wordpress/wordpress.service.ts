@@ -7,7 +7,7 @@ import { KindServices } from '../../changes/kinds/kind-services.js';
 import { CommandOutbox } from '../../fleet/commands/command-outbox.js';
 import { MachineQuestions } from '../../fleet/commands/machine-questions.js';
 import { CronJobs } from '../cron/cron-jobs.service.js';
-import { assertNodeIsIdle, assertSiteIsIdle } from '../../site-imports/model/open-imports.js';
+import { assertSiteIsIdle } from '../../site-imports/model/open-imports.js';
 import { type ReportingNode, Reports } from '../../fleet/node-reports/reports.js';
 import { SiteObjectEntity } from '../model/site-object.entity.js';
 import type { SiteEntity } from '../model/site.entity.js';
@@ -72,7 +72,6 @@ export class WordpressInstallations {
       subject,
       prepare: async (tx) => {
         await lockUntilCommit(tx, 'hosting');
-        await assertNodeIsIdle(tx, node);
         await assertSiteIsIdle(tx, site);
       },
       changes: [{ action, work }],

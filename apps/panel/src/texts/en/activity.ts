@@ -18,7 +18,8 @@ export const activity = {
     status: 'Status',
     empty: 'No operations yet',
     emptyWhy: 'Every change that you make appears here as an operation, with its steps and its log.',
-    states: { running: 'Running', succeeded: 'Succeeded', failed: 'Failed', cancelled: 'Cancelled' },
+    queuedFor: (duration: string) => `Waiting for its turn for ${duration}. You can leave this page.`,
+    states: { queued: 'Waiting', running: 'Running', succeeded: 'Succeeded', failed: 'Failed', cancelled: 'Cancelled' },
     stepStates: {
       pending: 'Waiting',
       running: 'Running',

@@ -14,13 +14,14 @@ import { texts } from '../../texts/index.js';
 const t = texts.operations;
 
 const LOOKS = {
+  queued: { status: 'info', icon: <PendingIcon /> },
   running: { status: 'info', icon: <InProgressIcon /> },
   succeeded: { status: 'success', icon: <CheckCircleIcon /> },
   failed: { status: 'danger', icon: <ExclamationCircleIcon /> },
   cancelled: { status: 'warning', icon: <BanIcon /> },
 } as const;
 
-export function OperationState({ state }: { state: Schemas['OperationState'] }): ReactElement {
+export function OperationState({ state }: { state: Schemas['OperationState'] | 'queued' }): ReactElement {
   const { status, icon } = LOOKS[state];
   return (
     <Label isCompact variant="outline" status={status} icon={icon}>

@@ -1,52 +1,79 @@
-import { Injectable, type OnModuleInit } from '@nestjs/common';
+import { Injectable } from '@nestjs/common';
+import type { EntityManager } from 'typeorm';
 import { Clock } from '../../../platform/config/clock.js';
-import { Transactor } from '../../../platform/database/transactor.js';
-import type { LaggingNode } from '../../../records/operations/operation.js';
-import { OperationsService } from '../../../records/operations/operations.service.js';
-import { endingOf } from '../../commands/command-ending.js';
-import { CommandRepository } from '../../commands/command.repository.js';
+import { rowsOf } from '../../../platform/database/rows-of.js';
+import type { OperationFailure } from '../../../records/operations/operation.js';
 import { MachineRepository } from '../../machines/machine.repository.js';
-import { isFresh } from '../freshness.js';
+import { isFresh, silenceSince } from '../freshness.js';
 import { ObservationStore } from '../observation-store.js';
 import { mayServe } from './may-serve.js';
 
-/** Finds the nodes that an operation has stopped waiting for, but at which clients may still get the former state. */
+/** An operation fails after it has waited this long for a silent node that may serve clients. */
+const PATIENCE_MINUTES = 15;
+const UNANSWERED = `SELECT machine_id AS id, min(created_at) AS since FROM command
+  WHERE type = 'machine-state.apply' AND finished_at IS NULL`;
+
+/** A node that has not confirmed a change, and at which clients may still get the former state. */
+export interface LaggingNode {
+  readonly id: string;
+  readonly name: string;
+  /** Since when it has not reported, as a sentence. Null if it reports. */
+  readonly silence: string | null;
+  readonly isOverdue: boolean;
+}
+
+export const describeLag = ({ silence }: LaggingNode): string =>
+  `${silence} Clients may still get the former state there; it will get this change when it reconnects. If it is off, put it into maintenance.`;
+
+export function describeUnconfirmed(nodes: readonly LaggingNode[]): OperationFailure {
+  const names = nodes.map(({ name }) => name).join(', ');
+  const describe = (who: string): string =>
+    `The change is saved, but ${who} has not confirmed it within ${PATIENCE_MINUTES} minutes, so clients may still get the former state.`;
+  return {
+    code: 'node-unreachable',
+    message: describe(names),
+    hint: 'A node applies the change when its agent is back. If it is off, put it into maintenance.',
+    forOwner: `${describe('one server')} Ask your provider.`,
+  };
+}
+
+/** Finds the nodes that keep a change from being in force. */
 @Injectable()
-export class LaggingNodes implements OnModuleInit {
+export class LaggingNodes {
   constructor(
-    private readonly operations: OperationsService,
-    private readonly commands: CommandRepository,
     private readonly machines: MachineRepository,
     private readonly store: ObservationStore,
-    private readonly transactor: Transactor,
     private readonly clock: Clock,
   ) {}
 
-  onModuleInit(): void {
-    this.operations.listLaggingNodes = (id) => this.list(id);
+  /** Lists the nodes that have not answered a document of this operation. */
+  list(tx: EntityManager, operationId: string): Promise<LaggingNode[]> {
+    return this.select(tx, `${UNANSWERED} AND operation_id = $1 GROUP BY 1`, operationId);
   }
 
-  private async list(operationId: string): Promise<LaggingNode[]> {
-    const sent = await this.commands.ofOperation(this.transactor.reader, operationId);
-    const latest = new Map(
-      sent.filter(({ type }) => type === 'machine-state.apply').map((one) => [one.machineId, one]),
-    );
+  /** Lists the nodes that have not answered a document which another operation has sent since this one began. */
+  listOfOthers(tx: EntityManager, operationId: string): Promise<LaggingNode[]> {
+    const sql = `${UNANSWERED} AND id > $1 GROUP BY 1 HAVING bool_and(operation_id <> $1)`;
+    return this.select(tx, sql, operationId);
+  }
+
+  private async select(tx: EntityManager, sql: string, operationId: string): Promise<LaggingNode[]> {
+    const unanswered = await rowsOf<{ id: string; since: Date }>(tx, sql, [operationId]);
+    if (unanswered.length === 0) return [];
     const now = this.clock.now();
     const fresh = this.store.machineIds().flatMap((id) => {
       const observation = this.store.getLatest(id);
       return isFresh(observation, now) ? [observation.report] : [];
     });
-    return (await this.machines.list()).flatMap((machine): LaggingNode[] => {
-      const { id, name } = machine;
-      const command = latest.get(id);
-      if (command === undefined) return [];
-      const { finishedAt, outcome } = command;
-      if (finishedAt !== null)
-        return outcome === null || endingOf(outcome).isGood ? [] : [{ name, failure: endingOf(outcome).detail }];
+    return (await this.machines.list(tx)).flatMap((machine): LaggingNode[] => {
+      const { id, name, isInMaintenance } = machine;
+      const since = unanswered.find((one) => one.id === id)?.since;
+      if (since === undefined || isInMaintenance) return [];
       const last = this.store.getLatest(id);
-      const isBack = isFresh(last, now) && !machine.isInMaintenance;
-      return isBack || mayServe(machine, this.store.getLatest(id)?.report ?? null, fresh)
-        ? [{ name, failure: null }]
+      if (isFresh(this.store.getLatest(id), now)) return [{ id, name, silence: null, isOverdue: false }];
+      const isOverdue = now.getTime() - since.getTime() > PATIENCE_MINUTES * 60_000;
+      return mayServe(machine, last?.report ?? null, fresh)
+        ? [{ id, name, silence: silenceSince(name, last), isOverdue }]
         : [];
     });
   }

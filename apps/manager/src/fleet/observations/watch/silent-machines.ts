@@ -6,8 +6,10 @@ import { Transactor } from '../../../platform/database/transactor.js';
 import { BackgroundLoop } from '../../../platform/common/background-loop.js';
 import { OperationsService } from '../../../records/operations/operations.service.js';
 import { CommandAnswers } from '../../commands/command-answers.js';
+import { isDrivenSql } from '../../commands/command.repository.js';
 import { isFresh, silenceSince } from '../freshness.js';
 import { ObservationStore } from '../observation-store.js';
+import { describeLag, describeUnconfirmed, LaggingNodes } from './lagging-nodes.js';
 
 const CHECK_MS = 1000;
 /** After the manager has started, it waits this long for the nodes' first reports. */
@@ -17,6 +19,7 @@ const LISTENING_MS = 12_000;
  * During this time the operation shows which node it is waiting for.
  */
 const PATIENCE_MS = 20_000;
+const OWNER_NOTE = 'This has to wait for a server that does not answer.';
 
 /** A configuration document that an operation sent to a node. */
 export interface SentDocument {
@@ -26,12 +29,14 @@ export interface SentDocument {
   readonly operationId: string;
   readonly step: string;
   readonly isAnswered: boolean;
+  /** True if a task, such as a site move, ends the operation. */
+  readonly isDriven?: boolean;
 }
 
 /**
  * Keeps a dead node from blocking changes. Marks the steps that wait for nodes that are not reporting, and finishes the
- * operation once all other nodes have answered. If no director has answered, the change has had no effect on traffic
- * yet, so the operation keeps waiting.
+ * operation once all other nodes have answered. It keeps waiting for a node that may still serve clients. It also waits
+ * if no director has answered, because the change has then had no effect on traffic yet.
  */
 @Injectable()
 export class SilentMachines extends BackgroundLoop {
@@ -44,6 +49,7 @@ export class SilentMachines extends BackgroundLoop {
     private readonly store: ObservationStore,
     private readonly operations: OperationsService,
     private readonly answers: CommandAnswers,
+    private readonly lagging: LaggingNodes,
     private readonly clock: Clock,
   ) {
     super(CHECK_MS);
@@ -74,31 +80,40 @@ export class SilentMachines extends BackgroundLoop {
       const observedAt = this.store.getLatest(machineId)?.observedAt;
       return observedAt === undefined || now.getTime() - observedAt.getTime() > PATIENCE_MS;
     };
+    const serving = await this.lagging.list(this.transactor.reader, id);
     const reasons = silent.map(({ machineId, machineName, step }) => {
+      const lag = serving.find((node) => node.id === machineId && node.silence !== null);
       const silence = silenceSince(machineName, this.store.getLatest(machineId)).replace(/\.$/, '');
-      return { step, reason: `${silence}; it will get this change when it reconnects.` };
+      return { step, reason: lag ? describeLag(lag) : `${silence}; it will get this change when it reconnects.` };
     });
-    const isDone = isDoneWithout(sent, silent.filter(isGone));
+    const isDone =
+      !sent.some(({ isDriven }) => isDriven) &&
+      isDoneWithout(sent, silent.filter(isGone)) &&
+      serving.every(({ isOverdue }) => isOverdue);
     const text = JSON.stringify(reasons);
     if (!isDone && this.lastExplanations.get(id) === text) return;
     await this.transactor.run(async (tx) => {
       for (const { step, reason } of reasons) await this.operations.explain(id, step, reason, tx);
+      if (serving.some(({ silence }) => silence !== null) && !this.lastExplanations.has(id))
+        await this.operations.log(id, { line: OWNER_NOTE, note: OWNER_NOTE, isRoutine: true }, tx);
       if (!isDone) return;
       for (const { step, reason } of reasons) await this.operations.skip(id, step, reason, tx);
-      await this.answers.endEarly(tx, id, reasons.map(({ reason }) => reason).join(' '));
+      if (serving.length > 0) await this.operations.fail(id, describeUnconfirmed(serving), tx);
+      else await this.answers.endEarly(tx, id, reasons.map(({ reason }) => reason).join(' '));
     });
     this.lastExplanations.set(id, text);
   }
 
   /**
-   * Returns the commands of running operations that have an unanswered configuration document and that no task will
-   * finish.
+   * Returns the commands of running operations that have an unanswered configuration document. The tasks that explain
+   * their own waits are left out.
    */
   private sent(): Promise<SentDocument[]> {
     return rowsOf<SentDocument>(
       this.transactor.reader,
       `SELECT command.machine_id AS "machineId", command.machine_name AS "machineName", machine.roles,
-              command.operation_id AS "operationId", command.step, command.finished_at IS NOT NULL AS "isAnswered"
+              command.operation_id AS "operationId", command.step, command.finished_at IS NOT NULL AS "isAnswered",
+              ${isDrivenSql('operation.id')} AS "isDriven"
        FROM command JOIN operation ON operation.id = command.operation_id JOIN machine ON machine.id = command.machine_id
        WHERE operation.state = 'running'
          AND operation.id IN (SELECT operation_id FROM command WHERE finished_at IS NULL AND type = 'machine-state.apply')

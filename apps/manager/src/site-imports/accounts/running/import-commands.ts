@@ -3,7 +3,6 @@ import type { EntityManager } from 'typeorm';
 import { type CommandPayload, type CommandType, type ImportPart, stagedNameOf } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { readClaims } from '../../../databases/model/claims.js';
-import { assertNoTransfer } from '../../../databases/objects/database-transfers.js';
 import { ServiceConditions } from '../../../databases/status/service-conditions.js';
 import { CommandOutbox } from '../../../fleet/commands/command-outbox.js';
 import { MachineRepository } from '../../../fleet/machines/machine.repository.js';
@@ -19,7 +18,7 @@ import type { SiteEntity } from '../../../sites/model/site.entity.js';
 import { StoreEntity } from '../../../storage/model/store.entity.js';
 import { importingMachine } from '../../files/importing-machine.js';
 import type { AccountImportEntity, PlannedSite } from '../../model/account-import.js';
-import { assertNodeIsIdle, assertSiteIsIdle } from '../../model/open-imports.js';
+import { assertSiteIsIdle } from '../../model/open-imports.js';
 import { actorOf, type Begun, type ImportRun } from './import-run.js';
 
 interface Order<T extends CommandType> {
@@ -86,11 +85,7 @@ export class ImportCommands {
     const { root, documentRoot, includes, excludes, hostSettings, usesApache } = planned;
     const files = { homes: run.survey.homes, root, documentRoot, includes, excludes, hostSettings, usesApache };
     const payload = { importId: run.id, site: site.name, store, ...files };
-    return this.whenIdle(
-      site,
-      (tx) => assertNodeIsIdle(tx, node),
-      (tx) => this.send(tx, run, { node, title, type: 'account.copy-files', payload }),
-    );
+    return this.whenIdle(site, (tx) => this.send(tx, run, { node, title, type: 'account.copy-files', payload }));
   }
 
   async loadDatabases(run: ImportRun, planned: PlannedSite, site: SiteEntity, title: string): Promise<Begun> {
@@ -100,25 +95,17 @@ export class ImportCommands {
       source: stagedNameOf(run.id, 'databases'),
       databases: planned.databases.map(({ name }) => name),
     };
-    return this.whenIdle(
-      site,
-      (tx) => assertNoTransfer(tx, node),
-      (tx) => this.send(tx, run, { node, title, type: 'cpanel.import', payload }),
-    );
+    return this.whenIdle(site, (tx) => this.send(tx, run, { node, title, type: 'cpanel.import', payload }));
   }
 
   async publish(run: ImportRun, site: SiteEntity, title: string): Promise<Begun> {
     const { node, store } = await this.findStoreNode(site);
     const payload = { importId: run.id, site: site.name, store };
-    return this.whenIdle(
-      site,
-      () => Promise.resolve(),
-      async (tx) => {
-        const begun = await this.send(tx, run, { node, title, type: 'account.publish', payload });
-        await restartPhpAfter(tx, begun.operationId, site.id);
-        return begun;
-      },
-    );
+    return this.whenIdle(site, async (tx) => {
+      const begun = await this.send(tx, run, { node, title, type: 'account.publish', payload });
+      await restartPhpAfter(tx, begun.operationId, site.id);
+      return begun;
+    });
   }
 
   /** A cancelled import's last command can still be reading the copy, which must not change under it. */
@@ -177,18 +164,13 @@ export class ImportCommands {
     return { node: writer.node, serviceId };
   }
 
-  /** Other work on the site or the node is a reason to wait, and not to fail. */
-  private whenIdle(
-    site: SiteEntity,
-    assertNodeIsFree: (tx: EntityManager) => Promise<void>,
-    send: (tx: EntityManager) => Promise<Begun>,
-  ): Promise<Begun> {
+  /** Other work on the site is a reason to wait, and not to fail. */
+  private whenIdle(site: SiteEntity, send: (tx: EntityManager) => Promise<Begun>): Promise<Begun> {
     return this.transactor.run(async (tx) => {
       await lockUntilCommit(tx, 'hosting');
       await assertSiteIsIdle(tx, site).catch((cause: unknown) => {
         throw cause instanceof DomainError ? new DomainError('node-busy', cause.message, { cause }) : cause;
       });
-      await assertNodeIsFree(tx);
       return send(tx);
     });
   }

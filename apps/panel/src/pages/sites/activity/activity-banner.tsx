@@ -44,7 +44,7 @@ function Banners({ siteId, omitsBackups, items }: BannerProps & { items: readonl
           customIcon={<Spinner size="md" aria-hidden />}
           title={t.withOthers(nameActivity(one), running.length - 1)}
         >
-          {t.running(span(one.durationMs))} {link}
+          {(one.isQueued ? texts.operations.queuedFor : t.running)(span(one.durationMs))} {link}
         </Alert>
       ))}
       {finished !== undefined && (

@@ -15,7 +15,7 @@ export function RecentActivityCard({ siteId }: { siteId: string }): ReactElement
       <CardTitle component="h2">{title}</CardTitle>
       <CardBody>
         <Loaded query={activity}>
-          {({ items }) => <ActivityList label={title} items={items.slice(0, RECENT_COUNT)} />}
+          {({ items }) => <ActivityList siteId={siteId} label={title} items={items.slice(0, RECENT_COUNT)} />}
         </Loaded>
       </CardBody>
     </Card>
@@ -30,7 +30,7 @@ export function ActivityCard({ siteId }: { siteId: string }): ReactElement {
     <Card isCompact>
       <CardTitle component="h2">{title}</CardTitle>
       <CardBody>
-        <Loaded query={activity}>{({ items }) => <ActivityList label={title} items={items} />}</Loaded>
+        <Loaded query={activity}>{({ items }) => <ActivityList siteId={siteId} label={title} items={items} />}</Loaded>
         {activity.readOn !== null && (
           <Button variant="link" isLoading={activity.isReading} onClick={activity.readOn}>
             {texts.common.more}

@@ -1,9 +1,14 @@
+import { useMutation, useQueryClient } from '@tanstack/react-query';
 import { Link } from '@tanstack/react-router';
 import type { ReactElement } from 'react';
+import { answerOf, api } from '../../../api/client.js';
+import { grantedSite } from '../../../api/hosting.js';
 import { useIsCustomer } from '../../../api/session.js';
 import { texts } from '../../../texts/index.js';
+import { ActionButton } from '../../../ui/action-button.js';
 import { withHint } from '../../../ui/advice.js';
 import { OperationState } from '../../../ui/operations/operation-state.js';
+import { ProblemCard } from '../../../ui/problem-card.js';
 import { Ago } from '../../../ui/time.js';
 import type { Activity } from './use-activity.js';
 
@@ -26,7 +31,39 @@ export function ActivityResult({ activity: { notes, error } }: { activity: Activ
   );
 }
 
-export function ActivityList({ items, label }: { items: readonly Activity[]; label: string }): ReactElement {
+/** Offers to cancel an operation while it waits for its turn, unless it is somebody else's. */
+function CancelQueued({ siteId: id, activity }: { siteId: string; activity: Activity }): ReactElement | null {
+  const queries = useQueryClient();
+  const params = { path: { id, operationId: activity.id } };
+  const cancel = useMutation({
+    mutationFn: () => answerOf(api.POST('/api/v1/sites/{id}/activity/{operationId}/cancel', { params })),
+    onSettled: () => queries.invalidateQueries({ queryKey: ['site-activity', id] }),
+  });
+  if (cancel.error !== null && activity.state === 'running') return <ProblemCard error={cancel.error} />;
+  if (!activity.isQueued || activity.userName === null) return null;
+  return (
+    <ActionButton
+      scope="sites:write"
+      object={grantedSite({ id })}
+      variant="link"
+      isInline
+      isLoading={cancel.isPending}
+      onClick={() => cancel.isPending || cancel.mutate()}
+    >
+      {texts.common.cancel}
+    </ActionButton>
+  );
+}
+
+export function ActivityList({
+  siteId,
+  items,
+  label,
+}: {
+  siteId: string;
+  items: readonly Activity[];
+  label: string;
+}): ReactElement {
   const isCustomer = useIsCustomer();
   if (items.length === 0) return <p className="soft">{t.none}</p>;
   return (
@@ -34,7 +71,9 @@ export function ActivityList({ items, label }: { items: readonly Activity[]; lab
       {items.map((activity) => (
         <li key={activity.id}>
           <div className="try-now">
-            <OperationState state={activity.state} />
+            <OperationState
+              state={activity.isQueued ? 'queued' : activity.error?.code === 'cancelled' ? 'cancelled' : activity.state}
+            />
             <strong className="grow">
               {isCustomer ? (
                 nameActivity(activity)
@@ -49,6 +88,7 @@ export function ActivityList({ items, label }: { items: readonly Activity[]; lab
             </span>
           </div>
           <ActivityResult activity={activity} />
+          <CancelQueued siteId={siteId} activity={activity} />
         </li>
       ))}
     </ul>
