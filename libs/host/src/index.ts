@@ -136,3 +136,4 @@ export { limitFileSize, SURVIVE_FILE_SIZE_LIMIT } from './processes/file-size-li
 export { hasHandledSignal } from './processes/signal-handlers.js';
 export { startServiceWatchdog } from './processes/service-watchdog.js';
 export { isAnyNginxWorkerAccepting } from './sites/nginx-workers.js';
+export { Slots } from './sockets/slots.js';

@@ -31,10 +31,14 @@ export function backupCommands(
   parts: BackupParts,
 ): Pick<CommandHandlers, `backup.${'list' | 'browse' | 'create' | 'restore'}`> {
   const questions = new RepositoryQuestions(parts.clock);
+  const answer = <T>(context: CommandContext, read: () => Promise<T>): Promise<T> => {
+    context.releaseJob?.();
+    return questions.answer(read);
+  };
   return {
-    'backup.list': (asked) => questions.answer(() => listBackups(parts, asked)).catch(explainTo(parts, asked)),
-    'backup.browse': (asked) =>
-      questions.answer(async () => requireBackups(parts.storeBackups).browse(asked)).catch(explainTo(parts, asked)),
+    'backup.list': (asked, context) => answer(context, () => listBackups(parts, asked)).catch(explainTo(parts, asked)),
+    'backup.browse': (asked, context) =>
+      answer(context, async () => requireBackups(parts.storeBackups).browse(asked)).catch(explainTo(parts, asked)),
     'backup.create': (asked, context) => createBackup(parts, asked, context).catch(explainTo(parts, asked)),
     'backup.restore': (asked, context) => restoreBackup(parts, asked, context).catch(explainTo(parts, asked)),
   };

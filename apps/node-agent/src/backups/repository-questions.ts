@@ -1,26 +1,26 @@
 import { once } from 'node:events';
+import { Slots } from '#libs/host';
 import type { Clock } from '../shared/clock.js';
 import { withTimeLimit } from '../shared/time-limit.js';
 import { RestoreRefused } from './extraction/snapshot-entries.js';
 
-/** The agent runs four commands at a time. One may be a restore, and one must stay free for its configuration. */
+/** Each question starts restic, which loads the index of the whole repository. */
 const AT_ONCE = 2;
 /** A little less than the manager waits. */
 const PATIENCE_MS = 50_000;
 
-/** Keeps users who list and browse backups from blocking the agent, even if the destination hangs. */
+/** Keeps users who list and browse backups from overloading the node, even if the destination hangs. */
 export class RepositoryQuestions {
-  private running = 0;
+  private readonly slots = new Slots(AT_ONCE);
 
   constructor(private readonly clock: Clock) {}
 
   /** A slow `read` goes on after the refusal, and fills the caches for the next attempt. */
-  async answer<T>(read: () => Promise<T>): Promise<T> {
-    if (this.running === AT_ONCE)
-      throw new RestoreRefused('node-busy', 'Earlier requests are still reading the backups. Try again shortly.');
-    this.running += 1;
-    const reading = read().finally(() => (this.running -= 1));
-    return withTimeLimit(this.clock, PATIENCE_MS, 'Reading', (signal) => Promise.race([reading, refuseAfter(signal)]));
+  answer<T>(read: () => Promise<T>): Promise<T> {
+    return withTimeLimit(this.clock, PATIENCE_MS, 'Reading', (signal) => {
+      const late = refuseAfter(signal);
+      return Promise.race([this.slots.use(() => (signal.aborted ? late : read())), late]);
+    });
   }
 }
 

@@ -12,7 +12,7 @@ const withDns = (revision: number) => documentOf(revision, { sections: { dns: { 
 const broken: PartWarning = { message: 'Knot is not installed.', selectSettings: ({ dns }) => dns };
 const starting: PartWarning = { ...broken, message: 'Knot is starting.', isPending: true };
 
-function startApplying(before: MachineState, found: Partial<ReconcilerState>) {
+function startApplying(before: MachineState, found: Partial<ReconcilerState>, isReloading = false) {
   const clock = new FakeClock();
   const state = {
     appliedRevision: 2,
@@ -24,7 +24,9 @@ function startApplying(before: MachineState, found: Partial<ReconcilerState>) {
     ...found,
   };
   const reconciler = { state: () => state, wake: () => Promise.resolve(state) };
-  const answer = applyDocument({ reconciler, effects: new PendingEffects(clock) }, before, withDns(2), () => undefined);
+  const effects = new PendingEffects(clock);
+  if (isReloading) effects.expect('nginx hangs.', () => false, { isReload: true });
+  const answer = applyDocument({ reconciler, effects }, before, withDns(2), () => undefined);
   const answerAfter = async (ms: number) => {
     await setImmediate();
     clock.pass(ms);
@@ -55,6 +57,17 @@ describe(applyDocument.name, () => {
   it('says once that a server is still starting at the time limit', async () => {
     const { answerAfter } = startApplying(documentOf(1), { warnings: [starting] });
     expect(await answerAfter(21_000)).toEqual([starting.message]);
+  });
+
+  it('fails if a server still has its former configuration at the time limit', async () => {
+    const { answerAfter } = startApplying(documentOf(1), {}, true);
+    await expect(answerAfter(61_000)).rejects.toThrow('nginx hangs. Clients still get the former state.');
+  });
+
+  it('fails if a server has refused the change, but not if it has refused another one', async () => {
+    const warnings = [{ ...broken, message: 'Knot has refused the zone.', isRefusal: true }];
+    await expect(startApplying(documentOf(1), { warnings }).answer).rejects.toThrow('Knot has refused the zone.');
+    expect(await startApplying(withDns(1), { warnings }).answerAfter(0)).toEqual([]);
   });
 
   it('fails for a failure of the change', async () => {

@@ -1,7 +1,7 @@
 import type { MachineState } from '#libs/contracts';
 import { affectsChanges, selectWarnings } from '../machine-state/changed-concerns.js';
 import type { PartWarning } from '../machine-state/part.js';
-import type { PendingEffects } from '../machine-state/pending-effects.js';
+import type { Delay, PendingEffects } from '../machine-state/pending-effects.js';
 import type { Reconciler, ReconcilerState } from '../machine-state/reconciler.js';
 import { CommandFailed } from '../shared/command-errors.js';
 import { oneLine } from '../shared/one-line.js';
@@ -41,14 +41,17 @@ export async function applyDocument(
   let result = await reconcile();
   const awaited = findAwaited();
   if (awaited !== undefined) effects.expect(awaited.message, () => findAwaited() === undefined);
-  const delays: string[] = [];
+  const delays: Delay[] = [];
   if (!effects.isIdle) {
     onWait();
     delays.push(...(await effects.waitForAll()));
     // A start or a change of a database can have failed meanwhile.
     result = await reconcile();
   }
-  const problems = [...result.failures.filter(isInTheWay), ...listWarnings()].map(({ message }) => message);
-  const pending = [...new Set([...problems, ...delays])].slice(0, PENDING_MAX).map((one) => oneLine(one, 500));
+  const former = delays.find(({ isReload }) => isReload) ?? listWarnings().find(({ isRefusal }) => isRefusal);
+  if (former !== undefined)
+    throw new CommandFailed('apply-failed', `${former.message} Clients still get the former state.`, result);
+  const problems = [...result.failures.filter(isInTheWay), ...listWarnings(), ...delays].map(({ message }) => message);
+  const pending = [...new Set(problems)].slice(0, PENDING_MAX).map((one) => oneLine(one, 500));
   return pending.length === 0 ? result : { ...result, pending };
 }

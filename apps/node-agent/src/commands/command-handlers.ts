@@ -23,7 +23,10 @@ export type CommandHandlers = {
   readonly [T in CommandType]: (payload: CommandPayload<T>, context: CommandContext) => Promise<unknown>;
 };
 
-/** Whether a command may be run again if the agent died while running it. */
+/**
+ * Whether a command goes to its handler again if the agent died while running it. A handler that must not do its work
+ * twice checks `wasInterrupted`, and then only finds out what happened and cleans up.
+ */
 export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'machine-state.apply': true,
   'service.control': false,
@@ -51,20 +54,20 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'filer.examine': true,
   'import.examine': true,
   'htaccess.examine': true,
-  'site.import': false,
-  'wordpress.install': false,
+  'site.import': true,
+  'wordpress.install': true,
   'database.dump': true,
   'database.import': true,
-  'database.site-dump': false,
+  'database.site-dump': true,
   'database.guard-import': true,
   'cpanel.examine': true,
-  'cpanel.import': false,
+  'cpanel.import': true,
   'account.unpack': true,
   'account.fetch': true,
   'account.read-site': true,
   'account.fetch-part': true,
   'account.copy-files': true,
-  'account.publish': false,
+  'account.publish': true,
   'account.discard': true,
   'mail.list-queue': true,
   'mail.change-queue': true,
@@ -76,7 +79,7 @@ export const IS_REPEATABLE: Readonly<Record<CommandType, boolean>> = {
   'mail.list-blocks': true,
   'mail.lift-block': true,
   'mail.measure-mailboxes': true,
-  'mail.erase-mailbox': false,
+  'mail.erase-mailbox': true,
   'backup.test': true,
   'backup.change-credentials': true,
   'backup.run': true,

@@ -6,7 +6,7 @@ import type { Feature } from '../feature.js';
 import { type Needs, neededIf } from '../machine/missing-packages.js';
 import { composeDatabases, type DatabasesDependencies } from './compose-databases.js';
 import { SiteDumps } from './transfers/site-dumps.js';
-import { removeLeftoverDumps } from './transfers/temporary-dumps.js';
+import { removeLeftoverDumps, removeUnfinishedDumps } from './transfers/temporary-dumps.js';
 
 const CLIENT: Needs = { 'mariadb-dump': 'mariadb-client' };
 const SERVER: Needs = { mariadbd: 'mariadb-server' };
@@ -34,13 +34,14 @@ export function databasesFeature(context: FeatureContext, { backups }: Databases
     order: CommandPayload<'database.dump'>,
     receiptId: string,
     command: CommandContext,
-  ): Promise<unknown> => {
+  ): Promise<object> => {
     // The server may take minutes to start, and may need a new document for that.
     command.releaseJob?.();
-    return transfers.reportInterrupted(order, receiptId);
+    return transfers.reportInterrupted(order.serviceId, [order.database], receiptId);
   };
   return {
-    load: () => Promise.all([part.load(), removeLeftoverDumps(config.databasesDir)]),
+    load: () =>
+      Promise.all([part.load(), removeLeftoverDumps(config.databasesDir), removeUnfinishedDumps(config.importsDir)]),
     stop: { afterRoles: () => part.stop() },
     parts: [part],
     roleDrivers: { database: part.driver },
@@ -50,9 +51,12 @@ export function databasesFeature(context: FeatureContext, { backups }: Databases
         command.wasInterrupted === true
           ? report(order, command.commandId, command)
           : transfers.import(order, command.commandId),
-      'database.site-dump': (order) => siteDumps.transfer(order),
+      'database.site-dump': (order, { wasInterrupted }) =>
+        wasInterrupted === true ? siteDumps.settle(order) : siteDumps.transfer(order),
       'database.guard-import': (order, command) =>
-        command.wasInterrupted === true ? report(order, order.guardId, command) : transfers.guard(order),
+        command.wasInterrupted === true
+          ? report(order, order.guardId, command).then(() => ({ isImported: true }))
+          : transfers.guard(order),
     },
     programs: () => part.programs(),
     packages: ({ databaseServers = [], databaseSockets = [] }) => ({

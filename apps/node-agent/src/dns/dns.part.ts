@@ -131,5 +131,6 @@ function listWarnings({ isServing, fault, failedZones }: ObservedNameServer): Pa
   return failedZones.map(({ id }) => ({
     message: "The name server has refused a changed zone. The zone's status says why.",
     selectSettings: ({ dns }) => dns?.zones.find((zone) => zone.id === id),
+    isRefusal: true,
   }));
 }

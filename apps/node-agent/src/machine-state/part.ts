@@ -28,6 +28,8 @@ export interface PartWarning {
   readonly selectSettings: (sections: DocumentSections) => unknown;
   /** True for a temporary problem, such as a server that is starting. The operation first waits for it to end. */
   readonly isPending?: boolean;
+  /** True if the server has refused the change and goes on without it. The change's operation then fails. */
+  readonly isRefusal?: boolean;
 }
 
 /** The result of one run of a part. */

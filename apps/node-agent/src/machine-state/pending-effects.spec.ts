@@ -14,7 +14,7 @@ describe(PendingEffects.name, () => {
   it('waits until the effect has come, also after a check that failed', async () => {
     const effects = new PendingEffects(clock);
     let isUp = false;
-    let answer: string[] | undefined;
+    let answer: unknown;
     effects.expect('It is starting.', () => isUp || Promise.reject(new Error('ECONNREFUSED')));
     void effects.waitForAll().then((delays) => (answer = delays));
     await advance(5000);
@@ -30,7 +30,7 @@ describe(PendingEffects.name, () => {
     effects.expect('It is starting.', () => true);
     const answer = effects.waitForAll();
     await advance(21_000);
-    expect(await answer).toEqual(['It hangs.']);
+    expect(await answer).toEqual([{ message: 'It hangs.', isReload: false }]);
     expect(await effects.waitForAll()).toEqual([]);
   });
 });

@@ -101,8 +101,10 @@ export class MailServers {
     await this.options.processes.signalLeader(process, 'SIGHUP');
     // rspamd reads the files about domains and mailboxes without a reload.
     if (program === 'rspamd') return;
-    this.options.effects?.expect(`${daemon.title} has not loaded its new configuration yet.`, () =>
-      hasHandledSignal(process.pid, 'SIGHUP'),
+    this.options.effects?.expect(
+      `${daemon.title} has not loaded its new configuration yet.`,
+      () => hasHandledSignal(process.pid, 'SIGHUP'),
+      { isReload: true },
     );
   }
 

@@ -1,8 +1,9 @@
 import { MAIL_ANSWER_MAX } from '#libs/contracts';
 import { DomainError, OwnerConflict, SERVER_UNAVAILABLE } from '#libs/errors';
 import { mailboxHomeOf, type MailSite } from '#libs/mail';
-import type { CommandHandlers } from '../commands/command-handlers.js';
+import type { CommandContext, CommandHandlers } from '../commands/command-handlers.js';
 import type { Clock } from '../shared/clock.js';
+import { CommandInterrupted } from '../shared/command-errors.js';
 import { asSiteUser } from '../shared/site-user.js';
 import { until } from '../shared/until.js';
 import type { MailPart } from './mail.part.js';
@@ -37,11 +38,17 @@ export function mailboxCommands(part: MailPart, clock: Clock) {
       return {};
     },
     'mail.measure-mailboxes': async ({ siteId }) => ({ mailboxes: await part.usage.measureSite(requireSite(siteId)) }),
-    'mail.erase-mailbox': async ({ siteId, address, generation }) => {
+    'mail.erase-mailbox': async ({ siteId, address, generation }, context?: CommandContext) => {
+      const wasInterrupted = context?.wasInterrupted;
       const isRemoved = (): boolean =>
         part.configuration.plan !== null && !part.hasMailbox(siteId, address, generation);
       if (!(await until(() => Promise.resolve(isRemoved()), REMOVAL_SECONDS, clock)))
-        throw new OwnerConflict(`The mailbox ${address} is still in use, so its messages were kept.`);
+        throw wasInterrupted === true
+          ? new CommandInterrupted('erasure', `The mailbox ${address} is in use again, and may lack some messages.`)
+          : new OwnerConflict(`The mailbox ${address} is still in use, so its messages were kept.`);
+      // A node that has just started may not have the site's store yet.
+      if (wasInterrupted === true)
+        await until(() => Promise.resolve(part.findSite(siteId)?.isOnHold === false), REMOVAL_SECONDS, clock);
       const site = requireSite(siteId);
       const home = mailboxHomeOf(site.directory, address, generation);
       const paths = generation === 1 ? FIRST_GENERATION.map((name) => `${home}/${name}`) : [home];

@@ -142,7 +142,8 @@ export class RedisSession implements ReportSink {
     const worker = new Worker(COMMAND_QUEUE, processJob, {
       connection: this.client,
       prefix: redisPrefix(this.access.machineId),
-      concurrency: 4,
+      // More than the long commands that the manager sends at once, so that they never delay a document.
+      concurrency: 16,
       // The job of a crashed agent may be delivered again soon and any number of times, because the command journal
       // makes repetition harmless.
       lockDuration: 10_000,

@@ -20,3 +20,11 @@ export class CommandFailed extends Error {
     this.name = 'CommandFailed';
   }
 }
+
+/** The agent was stopped during the command, and has since found out what is left of it. The site's owner reads this too. */
+export class CommandInterrupted extends CommandFailed {
+  constructor(work: string, outcome: string) {
+    const message = `The server was restarted during the ${work}. ${outcome}`;
+    super('interrupted', message, { forOwner: message });
+  }
+}

@@ -280,6 +280,7 @@ export class WebServer {
     effects?.expect(
       `${this.name} has not loaded its new configuration yet.`,
       () => attempt?.hasEnded() ?? hasHandledSignal(master.pid, 'SIGHUP'),
+      { isReload: true },
     );
     return attempt;
   }

@@ -196,8 +196,12 @@ describe.runIf(process.getuid?.() === 0)('the steps of a restore', { timeout: 40
     const [done, cutOff] = [ulid(), ulid()];
     await node.asUser('bert', 'CREATE TABLE shop_new.later (id int)');
     await transfers.import({ ...order, file: basename((await transfers.dump(order)).file) }, done);
-    expect((await transfers.reportInterrupted(order, done)).notes.join()).toContain('had succeeded');
-    await expect(transfers.reportInterrupted(order, cutOff)).rejects.toThrow('has its previous contents');
+    expect((await transfers.reportInterrupted(order.serviceId, [order.database], done)).notes.join()).toContain(
+      'had succeeded',
+    );
+    await expect(transfers.reportInterrupted(order.serviceId, [order.database], cutOff)).rejects.toThrow(
+      'has its previous contents',
+    );
   });
 
   it('fill a database that was purged and added again', async () => {

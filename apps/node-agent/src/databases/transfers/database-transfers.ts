@@ -5,6 +5,7 @@ import { createGzip } from 'node:zlib';
 import type { CommandPayload, HostedDatabase } from '#libs/contracts';
 import { ASK_PROVIDER, DomainError, messageOf, SERVER_UNAVAILABLE } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
+import { CommandInterrupted } from '../../shared/command-errors.js';
 import type { ImportDirectory } from '../../shared/import-directory.js';
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
 import { until } from '../../shared/until.js';
@@ -19,7 +20,7 @@ import { explainUnsaved } from './load-dump.js';
 import { TableLockedError } from './lock-waits.js';
 import { checkDump, type CheckedDump, importDumps } from './import-dumps.js';
 import { markAsOwners, removeOldOwnerDumps } from './owner-dumps.js';
-import { writeDumpFile } from './temporary-dumps.js';
+import { nameUnfinished, writeDumpFile } from './temporary-dumps.js';
 
 export interface DumpResult {
   readonly file: string;
@@ -50,7 +51,7 @@ interface ReplacementOptions {
   /** Set if a backup has the previous contents, so that they need not be dumped. */
   readonly isSaved?: boolean;
   /** The id by which `settle` finds the result. */
-  readonly receiptId?: string;
+  readonly receiptId?: string | undefined;
 }
 
 const DUMP_MS = 4 * HOUR_MS;
@@ -85,19 +86,17 @@ export class DatabaseTransfers {
   }
 
   /** Says what has become of an import during which the agent was stopped. It is not run again, as the site has gone on. */
-  async reportInterrupted(
-    { serviceId, database }: CommandPayload<'database.dump'>,
-    receiptId: string,
-  ): Promise<ImportResult> {
+  async reportInterrupted(serviceId: string, databases: readonly string[], receiptId: string): Promise<ImportResult> {
     const isServing = (): Promise<boolean> =>
       Promise.resolve(this.findService(serviceId)?.report().state === 'serving');
     await until(isServing, START_SECONDS, this.clock);
     if (await this.settle(serviceId, receiptId))
       return { previousDump: null, notes: ['The server was restarted just after the import had succeeded.'] };
-    const message = `The node was restarted during the import, so nothing was imported. ${database} has its previous contents.`;
-    throw new DomainError('command-failed', message, {
-      forOwner: `The server was restarted during the import, so nothing was imported. ${database} has its previous contents.`,
-    });
+    const subject = databases.length === 1 ? `${databases.join()} has its` : 'the databases have their';
+    throw new CommandInterrupted(
+      'import',
+      `Nothing was imported, and ${subject} previous contents. Start the import again.`,
+    );
   }
 
   /** Returns whether an import or a restore has taken effect. If it has not, it never will. */
@@ -127,9 +126,8 @@ export class DatabaseTransfers {
     return this.load(serviceId, paths, { startsWithCopy: false, discardsDamaged, receiptId }, saving);
   }
 
-  async guard(order: CommandPayload<'database.guard-import'>): Promise<null> {
-    await guardImport(order, await this.find(order), this.clock);
-    return null;
+  async guard(order: CommandPayload<'database.guard-import'>): Promise<{ readonly isImported: boolean }> {
+    return { isImported: await guardImport(order, await this.find(order), this.clock) };
   }
 
   /** Whether the database with this id exists in the server. */
@@ -211,7 +209,7 @@ export class DatabaseTransfers {
   private async writeDump(access: SqlAccess, { name }: HostedDatabase, fileName: string): Promise<DumpResult> {
     // Listing creates the directory, and checks that only root can write to it.
     await this.files.list();
-    const [file, unfinished] = [join(this.files.path, fileName), join(this.files.path, `.${fileName}`)];
+    const [file, unfinished] = [join(this.files.path, fileName), join(this.files.path, nameUnfinished(fileName))];
     try {
       const output = (from: Readable): Promise<void> =>
         writeDumpFile(

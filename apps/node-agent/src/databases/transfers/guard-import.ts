@@ -16,23 +16,26 @@ const LIMIT_MS = HOUR_MS;
 /** The app server reports why, so this is no failure of the guard. */
 class ImportAbandonedError extends Error {}
 
-/** The database node's side of a customer's import: keeps the former contents until the app server has loaded the dump. */
+/**
+ * The database node's side of a customer's import: keeps the former contents until the app server has loaded the dump.
+ * Returns whether the import has taken effect.
+ */
 export async function guardImport(
   { guardId, user, password, file }: CommandPayload<'database.guard-import'>,
   { service, database }: { readonly service: HostedService; readonly database: HostedDatabase },
   clock: Clock,
-): Promise<void> {
+): Promise<boolean> {
   const passwordHash = hashDatabasePassword(password);
   const login = service.wanted?.users.find(({ name, siteId }) => name === user && siteId === database.siteId);
   // The app server fails to log in, and reports that.
-  if (login?.passwordHash !== passwordHash || login.isLocked || !login.databases.includes(database.name)) return;
+  if (login?.passwordHash !== passwordHash || login.isLocked || !login.databases.includes(database.name)) return false;
   if (login.isReadOnly) throw new OwnerConflict(`Nothing was imported, because ${user} may only read.`);
 
-  await GuardSignals.open(service.access(), guardId, clock, async (signals) => {
-    if (!(await signals.waitFor('present'))) return;
+  return GuardSignals.open(service.access(), guardId, clock, async (signals) => {
+    if (!(await signals.waitFor('present'))) return false;
     await signals.give('guarding');
     const late = AbortSignal.timeout(LIMIT_MS);
-    if (!(await signals.waitForNext('present', 'ready', late))) return;
+    if (!(await signals.waitForNext('present', 'ready', late))) return false;
     const load: ContentsReplacement['load'] = async (signal, sessions, [former]) => {
       const limited = AbortSignal.any([signal, late]);
       if (!(await signals.waitFor('loading'))) throw new Error('The app server did not begin in time');
@@ -47,10 +50,12 @@ export async function guardImport(
       ]);
     };
     const terms = { startsWithCopy: true, discardsDamaged: false, receiptId: guardId };
-    await replaceContents({ ...terms, service, databases: [database], clock, passwordHash, load }).catch(
+    return replaceContents({ ...terms, service, databases: [database], clock, passwordHash, load }).then(
+      () => true,
       (error: unknown) => {
         const reason = error instanceof DefinitionsLostError ? error.cause : error;
         if (!(reason instanceof ImportAbandonedError)) throw explainUndoneImport(file, error);
+        return false;
       },
     );
   });

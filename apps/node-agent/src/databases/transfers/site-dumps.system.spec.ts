@@ -29,6 +29,8 @@ describe("a customer's import", { timeout: 300_000 }, () => {
       rig.node.agent.transfers.guard({ ...order, guardId: guard.id }),
       appServer.transfer({ ...order, site: 'shop', store: 'main', until: '2999-01-01T00:00:00Z', guard }),
     ]);
+    const [guarded, loaded] = outcomes;
+    if (guarded.status === 'fulfilled') expect(guarded.value.isImported).toBe(loaded.status === 'fulfilled');
     for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
   }
   const apply = (quotaBytes: number) =>

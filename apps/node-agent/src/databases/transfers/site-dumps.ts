@@ -4,8 +4,10 @@ import { createGzip } from 'node:zlib';
 import { type CommandPayload, databaseSocketPath, NO_MAIL_GROUP, type ServedSite } from '#libs/contracts';
 import { DomainError, messageOf, OwnerConflict, SERVER_UNAVAILABLE } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
-import { asSiteUser, type RunAsSite } from '../../shared/site-user.js';
+import { CommandInterrupted } from '../../shared/command-errors.js';
+import { asSiteUser, type RunAsSite, statAsSite } from '../../shared/site-user.js';
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
+import { until } from '../../shared/until.js';
 import { withSql } from '../server/sql.js';
 import { type ImportResult, markAsPrevious } from './database-transfers.js';
 import { assertClientInstalled, dumpDatabase, isDatabaseEmpty, nameDump } from './dump-database.js';
@@ -21,6 +23,7 @@ import {
   loadDump,
   readDumpTarget,
 } from './load-dump.js';
+import { nameUnfinished } from './temporary-dumps.js';
 
 export interface SiteDumpsOptions {
   readonly sites: () => readonly Pick<ServedSite, 'user' | 'uid' | 'state'>[];
@@ -50,6 +53,8 @@ interface PreparedImport {
 type Guard = NonNullable<CommandPayload<'database.site-dump'>['guard']>;
 
 const CLEANUP_MS = 30_000;
+/** How long a node that has just started may take to mount the site's store. */
+const MOUNT_SECONDS = 120;
 const WITHOUT_DEFINERS = 'DEFINER clauses were removed. Views, triggers and routines belong to the importing user.';
 const WITHOUT_PROGRAMS = 'The dump has no triggers, routines or events, because a read-only user cannot see them.';
 
@@ -86,10 +91,38 @@ export class SiteDumps {
     });
   }
 
+  /**
+   * Deletes what an interrupted transfer was writing. Only the guard on the database's node knows whether an import has
+   * taken effect, so the manager prefers its word.
+   */
+  async settle({ site: user, file }: CommandPayload<'database.site-dump'>): Promise<never> {
+    const { sites, www, clock } = this.options;
+    const uid = sites().find((one) => one.user === user)?.uid;
+    if (uid !== undefined) {
+      const [run, home] = [asSiteUser(uid), `${www}/${user}`];
+      await until(
+        async () => (await statAsSite(run, `${home}/`).catch(() => null)) !== null,
+        MOUNT_SECONDS,
+        clock,
+        1000,
+      );
+      const search = [`${home}/dumps`, '-maxdepth', '1', '-name', nameUnfinished('*'), '-delete'];
+      await run('/usr/bin/env', ['-C', '/', '/usr/bin/find', ...search], {
+        signal: AbortSignal.timeout(CLEANUP_MS),
+      }).catch(() => undefined);
+    }
+    throw file === null
+      ? new CommandInterrupted('dump', 'The database is unchanged. Start the dump again.')
+      : new CommandInterrupted(
+          'import',
+          'The database has either the whole dump or its previous contents. Import the dump again.',
+        );
+  }
+
   private async dump({ access, name, uid, directory, signal }: Transfer): Promise<WrittenDump> {
     const run = asSiteUser(uid);
     const fileName = nameDump(name, this.options.clock.now());
-    const [file, unfinished] = [`${directory}/${fileName}`, `${directory}/.${fileName}`];
+    const [file, unfinished] = [`${directory}/${fileName}`, `${directory}/${nameUnfinished(fileName)}`];
     const seesPrograms = await hasPrivilege({ access, name }, 'TRIGGER');
     const output = (sql: Readable): Promise<void> => {
       const input = pipeline(sql, createGzip(), () => undefined);

@@ -1,5 +1,5 @@
 import { createWriteStream } from 'node:fs';
-import { mkdir, mkdtemp, rm, statfs } from 'node:fs/promises';
+import { mkdir, mkdtemp, readdir, rm, statfs } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
@@ -25,6 +25,15 @@ export async function withDumpDirectory<T>(databasesDir: string, work: (director
 /** Deletes the dumps that a crashed agent has left behind. */
 export const removeLeftoverDumps = (databasesDir: string): Promise<void> =>
   rm(join(databasesDir, DIRECTORY), { recursive: true, force: true });
+
+/** A dump has this name in the import directory, or in its site, until it is complete. */
+export const nameUnfinished = (fileName: string): string => `.unfinished-${fileName}`;
+
+/** Deletes the dumps that a crashed agent was writing into the import directory. */
+export async function removeUnfinishedDumps(importsDir: string): Promise<void> {
+  for (const name of await readdir(importsDir).catch(() => []))
+    if (name.startsWith(nameUnfinished(''))) await rm(join(importsDir, name), { force: true });
+}
 
 /** Writes a dump to a file, and fails before it fills the disk. */
 export async function writeDumpFile(sql: Readable, path: string, { flush = false, flags = 'w' } = {}): Promise<void> {

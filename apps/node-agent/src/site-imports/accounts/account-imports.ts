@@ -83,9 +83,9 @@ export class AccountImports {
     });
   }
 
-  publish(order: CommandPayload<'account.publish'>): Promise<{ readonly former: string | null }> {
+  publish(order: CommandPayload<'account.publish'>, commandId?: string): Promise<{ readonly former: string | null }> {
     return explaining(async () => ({
-      former: await publishSiteFiles(await this.waitForSite(order), order.importId, this.clock.now()),
+      former: await publishSiteFiles(await this.waitForSite(order), order.importId, this.clock.now(), commandId),
     }));
   }
 

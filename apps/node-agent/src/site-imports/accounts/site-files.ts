@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import { lstat } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { Readable } from 'node:stream';
@@ -6,10 +5,12 @@ import { text } from 'node:stream/consumers';
 import type { AccountFilesResult, CommandPayload } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { embedFile, pipeFiltered, wrapCommand } from '#libs/host';
+import { CommandInterrupted } from '../../shared/command-errors.js';
 import { oneLine } from '../../shared/one-line.js';
 import { asSiteUser, replacePages, statAsSite } from '../../shared/site-user.js';
 import { explainImportError, removeAbandonedImports } from '../files/import-site.js';
 import { reportKeptNames } from '../files/kept-names.js';
+import { nameWorkDirectories, settlePages } from '../files/page-switch.js';
 import { protectPages } from '../files/protect-pages.js';
 import { type Entry, openDirectory } from '../files/source-files.js';
 import { isRealDirectory, resolveInHome } from './reading/real-files.js';
@@ -62,16 +63,29 @@ export async function copySiteFiles(
 }
 
 /** Serves the copied files. Returns the name of the directory that keeps the previous ones, or null if there were none. */
-export async function publishSiteFiles(site: SiteHome, importId: string, now: Date): Promise<string | null> {
+export async function publishSiteFiles(
+  site: SiteHome,
+  importId: string,
+  now: Date,
+  commandId?: string,
+): Promise<string | null> {
   const [copy, asUser] = [copyOf(site, importId), asSiteUser(site.uid)];
   if ((await statAsSite(asUser, copy))?.isDirectory !== true)
     throw new DomainError('not-found', `The copied files of ${site.user} are gone.`, { hint: 'Resume the import.' });
-  const former = `html-before-${now.toISOString().slice(0, 10)}-${randomBytes(4).toString('hex')}`;
+  const former = posix.basename(nameWorkDirectories(site.path, now, commandId).former);
   await replacePages(asUser, site.path, copy, `${site.path}/${former}`);
   return asUser('/usr/bin/rmdir', [`${site.path}/${former}`]).then(
     () => null,
     () => former,
   );
+}
+
+/** Like `publishSiteFiles`, after an interruption. The copy stays for the resumed import unless it is served. */
+export async function settleSiteFiles(site: SiteHome, importId: string, commandId: string): Promise<string | null> {
+  const [fresh, asUser] = [copyOf(site, importId), asSiteUser(site.uid)];
+  const former = await settlePages(asUser, { home: site.path, fresh, commandId });
+  if ((await statAsSite(asUser, fresh)) === null) return former;
+  throw new CommandInterrupted('import', 'The site has its previous pages. Resume the import.');
 }
 
 export const removeSiteCopy = (site: SiteHome, importId: string): Promise<void> =>

@@ -98,6 +98,7 @@ export class CpanelBackups {
   async importDatabases(
     { source, serviceId, databases }: CommandPayload<'cpanel.import'>,
     onProgress: (percent: number, line: string) => void,
+    receiptId?: string,
   ): Promise<{ notes: string[] }> {
     const { files, dumps } = await this.open(source);
     const notes: string[] = [];
@@ -110,7 +111,7 @@ export class CpanelBackups {
         await this.transfers.waitUntilCreated({ serviceId, database });
         paths.set(database, path);
       }
-      for (const [name, result] of await this.transfers.replace(serviceId, paths)) {
+      for (const [name, result] of await this.transfers.replace(serviceId, paths, { receiptId })) {
         const line = describeImport(name, 'imported', result);
         onProgress(100, line);
         if (result.previousDump !== null || result.notes.length > 0) notes.push(line);

@@ -1,4 +1,3 @@
-import { randomBytes } from 'node:crypto';
 import type { Readable } from 'node:stream';
 import type { ServedSite, ZipEncoding } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
@@ -8,6 +7,7 @@ import { asSiteUser, replacePages, type RunAsSite } from '../../shared/site-user
 import type { LeftOut } from './contents.js';
 import { type ChosenPages, readSource } from './import-source.js';
 import { reportKeptNames } from './kept-names.js';
+import { nameWorkDirectories, settlePages } from './page-switch.js';
 import { openModes, protectPages } from './protect-pages.js';
 import { LISTING_LINE_BYTES } from './source-files.js';
 
@@ -25,6 +25,8 @@ export interface SiteImport {
   /** The directory that contains the sites' home directories. */
   readonly www: string;
   readonly now: Date;
+  /** The command that asks for the import. `settlePages` finds the import's directories by it. */
+  readonly commandId?: string | undefined;
   /** How many more bytes the site may use. If null, only its quota limits it. */
   readonly roomBytes?: number | null;
   /** Completes the unpacked files in this directory before they are published. */
@@ -57,9 +59,7 @@ export async function importSite(wanted: SiteImport): Promise<ImportedFiles> {
   const chosen = pages.from;
   const { files, bytes } = contents.within(chosen);
   if (roomBytes !== null && bytes > roomBytes) throw tooLargeForSite(site.user, bytes, roomBytes);
-  const token = randomBytes(4).toString('hex');
-  const fresh = `${home}/.import-${token}`;
-  const former = `${home}/html-before-${now.toISOString().slice(0, 10)}-${token}`;
+  const { fresh, former } = nameWorkDirectories(home, now, wanted.commandId);
   const asUser = asSiteUser(site.uid);
   try {
     await asUser('/usr/bin/mkdir', ['-m', '0755', fresh]);
@@ -75,9 +75,30 @@ export async function importSite(wanted: SiteImport): Promise<ImportedFiles> {
     await replacePages(asUser, home, fresh, former);
     return { entries, from: chosen, former, leftOut: contents.besides(chosen), warnings };
   } catch (error) {
-    await asUser('/usr/bin/rm', ['-rf', fresh]).catch(() => undefined);
+    await removeUnpacked(asUser, fresh).catch(() => undefined);
     throw explainImportError(error, site, home);
   }
+}
+
+/**
+ * Finds out what an interrupted `importSite` has done, and deletes its unpublished files. Returns the name of the
+ * directory with the previous pages, or null if the site still has them.
+ */
+export async function settleImport(
+  { site, www, now }: Pick<SiteImport, 'www' | 'now'> & { readonly site: Pick<ServedSite, 'user' | 'uid'> },
+  commandId: string,
+): Promise<string | null> {
+  const [home, asUser] = [`${www}/${site.user}`, asSiteUser(site.uid)];
+  const { fresh } = nameWorkDirectories(home, now, commandId);
+  const former = await settlePages(asUser, { home, fresh, commandId });
+  await removeUnpacked(asUser, fresh);
+  return former;
+}
+
+/** An archive can have read-only directories, which rm(1) cannot empty. */
+async function removeUnpacked(asUser: RunAsSite, directory: string): Promise<void> {
+  await asUser('/usr/bin/chmod', ['-R', 'u+rwX', directory]).catch(() => undefined);
+  await asUser('/usr/bin/rm', ['-rf', directory]);
 }
 
 export const removeAbandonedImports = (asUser: RunAsSite, home: string): Promise<void> =>

@@ -9,13 +9,14 @@ import { DomainError, type ErrorCode } from '#libs/errors';
 import { SITES_FOLDER } from '#libs/sites';
 import { keptAt } from '#libs/storage';
 import type { Clock } from '../../shared/clock.js';
-import { CommandRefused } from '../../shared/command-errors.js';
+import { CommandInterrupted, CommandRefused } from '../../shared/command-errors.js';
 import { oneLine } from '../../shared/one-line.js';
-import { asSiteUser } from '../../shared/site-user.js';
+import { asSiteUser, statAsSite } from '../../shared/site-user.js';
+import { until } from '../../shared/until.js';
 import type { LeftOut } from './contents.js';
 import { findFormerPaths } from './former-paths.js';
 import type { ImportDirectory } from '../../shared/import-directory.js';
-import { importSite } from './import-site.js';
+import { importSite, settleImport } from './import-site.js';
 import { type ImportSource, readSource, type SourceQuestion } from './import-source.js';
 
 export interface SiteImportsOptions {
@@ -36,6 +37,8 @@ interface SitePlace {
 
 const SHOWN = 50;
 const PATIENCE_MS = 45_000;
+/** After a power cut, a store is checked and mounted first. */
+const STORE_SECONDS = 600;
 /** The manager treats these errors differently from other refusals. */
 const KEPT_CODES: ReadonlySet<ErrorCode> = new Set(['encoding-required', 'command-timeout']);
 
@@ -66,7 +69,11 @@ export class SiteImports {
     });
   }
 
-  async make(wanted: WantedImport, onProgress: (percent: number, line: string) => void): Promise<ImportResult> {
+  async make(
+    wanted: WantedImport,
+    onProgress: (percent: number, line: string) => void,
+    commandId?: string,
+  ): Promise<ImportResult> {
     return explaining(async () => {
       const { folder, clock } = this.options;
       const { www, uid } = this.placeOf(wanted);
@@ -87,6 +94,7 @@ export class SiteImports {
         www,
         now: clock.now(),
         roomBytes: wanted.roomBytes,
+        commandId,
         onEntry,
         prepare: async (directory) => {
           const names = (await findFormerPaths(asSiteUser(uid), directory)).join(', ');
@@ -104,6 +112,38 @@ export class SiteImports {
         former: former.slice(`${www}/${wanted.site}/`.length),
       };
     });
+  }
+
+  /** Says what has become of an import during which the agent was stopped. It is not run again, as the site has gone on. */
+  async settle(wanted: WantedImport, commandId: string): Promise<ImportResult> {
+    const { www, uid } = await this.waitUntilReadable(wanted);
+    const former = await settleImport(
+      { site: { user: wanted.site, uid }, www, now: this.options.clock.now() },
+      commandId,
+    );
+    if (former === null)
+      throw new CommandInterrupted(
+        'import',
+        'Nothing was imported, and the site has its previous pages. Start the import again.',
+      );
+    const warnings = ['The server was restarted just after the import had succeeded, so the details are lost.'];
+    return { entries: 0, from: wanted.from ?? '', leftOut: [], warnings, former };
+  }
+
+  /** Waits for the directory of a site after the start of this node. */
+  async waitUntilReadable(wanted: Pick<WantedImport, 'site' | 'store'>): Promise<SitePlace> {
+    const find = async (): Promise<SitePlace | null> => {
+      const place = this.findSiteDirectory(wanted);
+      const home = place && (await statAsSite(asSiteUser(place.uid), `${place.www}/${wanted.site}/`).catch(() => null));
+      return home && place;
+    };
+    await until(async () => (await find()) !== null, STORE_SECONDS, this.options.clock, 1000);
+    const place = await find();
+    if (place !== null) return place;
+    throw new CommandInterrupted(
+      'import',
+      "It can no longer read the site's files. The site has either all of the new pages or its previous ones.",
+    );
   }
 
   private async inspect(path: string, name: string, question: SourceQuestion): Promise<ImportSource> {

@@ -16,14 +16,11 @@ import { MaildirStaging } from './maildir-staging.js';
 
 /** A command can overtake the document that adds its site or its mailboxes, and a busy node needs time to apply that. */
 const DOCUMENT_SECONDS = 300;
-/** The agent runs four commands at once, and a fetch can take hours. */
-const FETCHES_AT_ONCE = 2;
 
 export type MailImportPart = Pick<MailPart, 'findSite' | 'hasMailbox' | 'configuration' | 'jobs'>;
 
 export function mailImportCommands(part: MailImportPart, imports: ImportDirectory, clock: Clock) {
   const busySiteIds = new Set<string>();
-  let fetchCount = 0;
 
   const findWritableSite = async (siteId: string): Promise<MailSite | null> => {
     const site = part.findSite(siteId);
@@ -81,11 +78,8 @@ export function mailImportCommands(part: MailImportPart, imports: ImportDirector
     await until(() => Promise.resolve(findMissing() === undefined), DOCUMENT_SECONDS, clock);
     const missing = findMissing();
     if (missing !== undefined) throw new DomainError('conflict', `This node does not serve ${missing}.`);
-    if (fetchCount >= FETCHES_AT_ONCE)
-      throw new DomainError('conflict', 'Mail is already being fetched for two other sites. Try again later.');
     const wanted = (configuration.plan?.mailboxes ?? []).filter(({ address }) => order.addresses.includes(address));
     const generations = Object.fromEntries(wanted.map(({ address, generation = 1 }) => [address, generation]));
-    fetchCount += 1;
     return withStaging(order.siteId, generations, async (_site, staging, assertWritable) =>
       fetchMailboxes(order, {
         host: await configuration.describeImapClient(),
@@ -98,7 +92,7 @@ export function mailImportCommands(part: MailImportPart, imports: ImportDirector
         layoutOf: (address) => configuration.plan?.mailboxes.find((one) => one.address === address)?.layout,
         report: (percent, line) => context.progress(percent, line),
       }),
-    ).finally(() => (fetchCount -= 1));
+    );
   }
 
   const runImport = <T>({ siteId, addresses }: Pick<ImapFetch, 'siteId' | 'addresses'>, work: () => Promise<T>) =>

@@ -54,6 +54,8 @@ require './wp-load.php';
 require_once ABSPATH . 'wp-admin/includes/upgrade.php';
 // The installer would fetch the site, whose DNS may still point elsewhere.
 add_filter('pre_http_request', fn() => new WP_Error('installing'));
+// The comment lets `drop-tables.php` distinguish these tables from any that the site gets later.
+add_filter('query', fn($sql) => preg_match('/^\s*CREATE TABLE /', $sql) ? "$sql COMMENT='$order->tableComment'" : $sql);
 // WordPress adds slashes to the password of every login, so the stored one needs them, too.
 wp_install($order->title, $order->adminName, $order->adminEmail, true, '', wp_slash($order->adminPassword));
 $wp_rewrite->set_permalink_structure('/%postname%/');

@@ -20,7 +20,9 @@ export function wordpressFeature(
   return {
     commands: {
       'wordpress.install': (order, context) =>
-        wordpress.install(order, (percent, line) => context.progress(percent, line)),
+        context.wasInterrupted === true
+          ? wordpress.settle(order, context.commandId)
+          : wordpress.install(order, context.commandId, (percent, line) => context.progress(percent, line)),
     },
   } satisfies Feature;
 }
