@@ -26,7 +26,7 @@ export const E2E_COVERS = {
   'test/e2e/rules': [
     'libs/kinds',
     'scripts/lib/release/cluster.yaml',
-    ...manager('changes', 'platform/documentation'),
+    ...manager('changes', 'platform/documentation', 'fleet/commands', 'fleet/observations/watch'),
     ...cli('apply'),
   ],
   'test/e2e/rules/one-answer.e2e-spec.ts': [

@@ -31,7 +31,7 @@ export async function expectNodeDocuments(what: string, sample: SampleCluster, w
 }
 
 /** Waits until the nodes have confirmed everything, including the later rounds. */
-export async function settle({ cluster }: SampleCluster): Promise<void> {
+export async function settle({ cluster }: Pick<SampleCluster, 'cluster'>): Promise<void> {
   const sql = `SELECT FROM command WHERE state IN ('pending', 'sent')
     UNION ALL SELECT FROM preparation_change WHERE phase <> 'departed'`;
   await vi.waitUntil(async () => (await cluster.manager.query(sql)).length === 0, { timeout: 60_000, interval: 50 });
