@@ -27,6 +27,7 @@ describe(isDoneWithout.name, () => {
     ['the only director is silent: visitors see nothing of it', [deaf, node], [deaf], false],
     ['one director of two is silent', [director, deaf, node], [deaf], true],
     ['nobody has answered', [away], [away], false],
+    ['nobody has answered, and the only node has worked before', [{ ...away, isUpdate: true }], [away], true],
     ['no director is concerned', [node, away], [away], true],
   ])('%s', (_name, sent, silent, isDone) => {
     expect(isDoneWithout(sent, silent)).toBe(isDone);

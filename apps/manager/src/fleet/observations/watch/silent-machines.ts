@@ -29,6 +29,8 @@ export interface SentDocument {
   readonly operationId: string;
   readonly step: string;
   readonly isAnswered: boolean;
+  /** True for a document to a node that has reported before. A node that is still new needs it to begin its work. */
+  readonly isUpdate?: boolean;
   /** True if a task, such as a site move, ends the operation. */
   readonly isDriven?: boolean;
 }
@@ -113,6 +115,7 @@ export class SilentMachines extends BackgroundLoop {
       this.transactor.reader,
       `SELECT command.machine_id AS "machineId", command.machine_name AS "machineName", machine.roles,
               command.operation_id AS "operationId", command.step, command.finished_at IS NOT NULL AS "isAnswered",
+              command.type = 'machine-state.apply' AND machine.id IN (SELECT machine_id FROM observation) AS "isUpdate",
               ${isDrivenSql('operation.id')} AS "isDriven"
        FROM command JOIN operation ON operation.id = command.operation_id JOIN machine ON machine.id = command.machine_id
        WHERE operation.state = 'running'
@@ -132,7 +135,8 @@ export class SilentMachines extends BackgroundLoop {
  */
 export function isDoneWithout(sent: readonly SentDocument[], silent: readonly SentDocument[]): boolean {
   const answered = sent.filter(({ isAnswered }) => isAnswered);
-  if (answered.length === 0 || answered.length + silent.length < sent.length) return false;
+  if (answered.length + silent.length < sent.length) return false;
+  if (answered.length === 0 && !sent.every(({ isUpdate }) => isUpdate)) return false;
   const isDirector = ({ roles }: SentDocument): boolean => roles.includes('director');
   return !sent.some(isDirector) || answered.some(isDirector);
 }
