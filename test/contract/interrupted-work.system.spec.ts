@@ -173,7 +173,7 @@ describe('an interrupted installation of WordPress', { timeout: 300_000 }, () =>
         const result = await runner.run(command);
         return result.stdout.endsWith('installed') ? stop() : result;
       };
-      return startAgent({ run } as CommandRunner).install(order, commandId, () => undefined);
+      return startAgent({ run }).install(order, commandId, () => undefined);
     });
     expect(await listTables()).toContain('wp_posts');
     await rig.node.asUser('bert', 'CREATE TABLE `foreign`.wp_mine (id int)');

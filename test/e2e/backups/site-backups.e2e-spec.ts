@@ -505,9 +505,12 @@ describe('the backups of a site', () => {
          WHERE id = (SELECT max(id) FROM command WHERE type = '${type}') RETURNING operation_id)
        UPDATE operation SET state = 'running', finished_at = NULL FROM reopened WHERE id = operation_id`,
     );
-    await expect
-      .poll(readLast)
-      .toMatchObject([{ state: 'failed', error: { message: `lost did not finish the ${work}.` } }]);
+    await expect.poll(readLast).toMatchObject([
+      {
+        state: 'failed',
+        error: { message: expect.stringMatching(`^lost did not finish the ${work}\\. .* again`) as string },
+      },
+    ]);
     await cli(line);
     await expect.poll(readLast).toMatchObject([{ state: 'succeeded' }]);
   });

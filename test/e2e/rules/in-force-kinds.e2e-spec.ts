@@ -12,14 +12,26 @@ import { type Subject, SUBJECTS } from './support/subjects.js';
 /** One node of each role. Their agents hang, while the other director still sends them clients. */
 const HUNG = { 'director-2': 12, 'web-2': 32, 'sms-2': 42, 'spare-1': 52 };
 
-/** The kinds that no change of which reaches one of those nodes. */
-const NOT_SENT: Readonly<Record<string, string>> = {};
+/** The kinds whose changes reach no node of the sample cluster. */
+const NOT_SENT: Readonly<Record<string, string>> = {
+  'sms-group': 'Only the manager expands a group.',
+  'settings of one director':
+    'They reach one director, and wait for it even if it is off, as no other one has answered.',
+  'firewall-rule': 'The firewall is off, because only real agents can confirm its changes.',
+};
 
-const KINDS = SUBJECTS.filter(({ hasHistory, name }) => hasHistory && !(name in NOT_SENT));
+/** The usual samples of these kinds concern none of the hung nodes. */
+const SAMPLES: Readonly<Record<string, string>> = { policy: 'web' };
+
+const KINDS = SUBJECTS.filter(({ hasHistory, name }) => hasHistory && !(name in NOT_SENT)).map((kind) => ({
+  ...kind,
+  sample: SAMPLES[kind.name] ?? kind.sample,
+}));
 
 let sample: SampleCluster;
 const agents: PlayedAgent[] = [];
 const operationIds = new Map<string, string | null>();
+const attempts = new Map<string, string[]>();
 let checkState: 'up' | 'down' = 'up';
 
 function describeChecks({ director }: MachineState) {
@@ -47,20 +59,21 @@ function describeChecks({ director }: MachineState) {
   };
 }
 
-/** Changes one field after the other, until a change is sent to a node that hangs and to one that does not. */
+/** Changes one field after the other, until a change is sent to a node that hangs. */
 async function changeUntilSent(subject: Subject): Promise<string | null> {
   const { admin, database } = sample.cluster;
+  const tried = attempts.getOrInsert(subject.name, []);
   for (const field of listFields(PATCH_BODIES.get(subject.route)!)) {
+    // The routes of a disabled link or account would be left out of the documents.
+    if (field.name === 'spec.enabled' && ['sms-link', 'sms-account'].includes(subject.name)) continue;
     if (findSpecial(subject, field).untried !== undefined || !field.name.startsWith('spec.')) continue;
     for (const { path, body } of await proposeChanges(sample, subject, field, 1)) {
-      const { operation, changed } = (await admin.patch(path, body)).body as {
-        operation?: Operation;
-        changed: boolean;
-      };
+      const answer = await admin.patch(path, body);
+      const { operation, changed } = answer.body as { operation?: Operation; changed: boolean };
+      tried.push(`${JSON.stringify(body)}: ${answer.status} ${answer.status >= 400 ? answer.text : ''}`);
       if (!operation || !changed) continue;
       const sql = 'SELECT FROM command WHERE operation_id = $1 AND machine_name = ANY ($2)';
       if ((await database.rows(sql, [operation.id, Object.keys(HUNG)])).length > 0) return operation.id;
-      break;
     }
   }
   return null;
@@ -92,7 +105,8 @@ afterAll(async () => {
 });
 
 const findOperationId = (name: string): string =>
-  operationIds.get(name) ?? expect.fail(`No change of ${name} reached a hung node. See NOT_SENT.`);
+  operationIds.get(name) ??
+  expect.fail(`No change of ${name} reached a hung node. See NOT_SENT.\n${attempts.get(name)?.join('\n')}`);
 
 describe('while a node that gets clients lacks it, an operation keeps running after a change of', () => {
   it.each(KINDS)('$name', async ({ name }) => {

@@ -69,17 +69,18 @@ describe('while the agent of an app server hangs, and its nginx gets visitors', 
   beforeAll(async () => {
     const [first] = hosting.agents as [PlayedAgent];
     const wiki = await hosting.addCustomer('wiki');
+    last.isSilent = true;
+    // It is the oldest change, because a test makes it older still.
+    ids.overdue = await setAlias(blog, 'late');
     // Both changes wait for the first wave, so the later waves carry the second one in the operation of the first.
     first.respond = () => null;
     ids.wave = await stopPhp(shop);
     ids.carried = await stopPhp(blog);
-    last.isSilent = true;
     first.respond = answerQuestion;
     await first.resume();
     await outlastPatience(hosting.cluster, [last]);
     const spec = { path: '/private', user: 'anna', password: 'a password of anna' };
     ids.protection = await start(shop.owner.post('/protected-directories', { site: 'shop', name: 'private', spec }));
-    ids.overdue = await setAlias(blog, 'late');
     ids.import = await start(admin.post(`${wiki.path}/import`, { source: SOURCE }));
     // An import waits ten seconds even for a node that is off.
     await sleep(13_000);
