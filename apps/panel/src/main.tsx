@@ -1,6 +1,7 @@
 import '@patternfly/react-core/dist/styles/base.css';
 import './app/panel.css';
 import './app/arrange.css';
+import './app/touch.css';
 import { QueryClient, QueryClientProvider } from '@tanstack/react-query';
 import { CatchBoundary, RouterProvider } from '@tanstack/react-router';
 import { ApiProblem } from '#libs/api-client/browser';

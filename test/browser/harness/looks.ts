@@ -2,6 +2,7 @@ import type { Page, Route } from 'playwright-core';
 import { expect } from 'vitest';
 import { eventually } from '../../e2e/harness/eventually.js';
 import { axeFaults, colourFaults, overflow, takePicture } from '../../shared/clients/browser.js';
+import { SMALL_CONTROLS } from './small-controls.js';
 
 /** Running axe at every window width is optional, because it doubles the duration of the browser specs. */
 const IS_THOROUGH = process.env['DIRECTORATE_AXE_WIDTHS'] === 'all';
@@ -74,6 +75,7 @@ export async function expectFit(page: Page, name: string, moreTags?: readonly st
     if (IS_THOROUGH) await inBothThemes(`${name}, ${width} pixels`);
   }
   expect.soft(await page.evaluate(CUT_OFF_BUTTONS), `the buttons of ${name} that cut off their text`).toEqual([]);
+  expect.soft(await page.evaluate(SMALL_CONTROLS), `the controls of ${name} that are too small to tap`).toEqual([]);
   await takePicture(page, `${name}-narrow`);
   await resize(page, 1280, 800);
 }
