@@ -9686,6 +9686,8 @@ export interface components {
              *     ]
              */
             tags?: string[];
+            /** @description If true, `spec.virtualIp` is added as a virtual IP if it is not one yet. This needs the scope addresses:write. */
+            createAddress?: boolean;
             spec: components["schemas"]["SiteSpec"];
         };
         MadeSiteView: {
@@ -9813,6 +9815,8 @@ export interface components {
              *     ]
              */
             tags?: string[];
+            /** @description If true, `spec.virtualIp` is added as a virtual IP if it is not one yet. This needs the scope addresses:write. */
+            createAddress?: boolean;
             spec?: components["schemas"]["SiteSpecPatch"];
         };
         PurgeSite: {

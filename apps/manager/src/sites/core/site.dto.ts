@@ -164,6 +164,12 @@ export class CreateSite {
   @IsTags()
   tags?: string[];
 
+  /** If true, `spec.virtualIp` is added as a virtual IP if it is not one yet. This needs the scope addresses:write. */
+  @ApiPropertyOptional()
+  @Optional()
+  @IsBoolean()
+  createAddress?: boolean;
+
   @IsDefined()
   @IsObject()
   @ValidateNested()
@@ -185,6 +191,12 @@ export class CreateSites {
 export class PatchSite {
   @IsTags()
   tags?: string[];
+
+  /** If true, `spec.virtualIp` is added as a virtual IP if it is not one yet. This needs the scope addresses:write. */
+  @ApiPropertyOptional()
+  @Optional()
+  @IsBoolean()
+  createAddress?: boolean;
 
   @Optional()
   @IsObject()

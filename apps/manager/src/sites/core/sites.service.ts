@@ -10,6 +10,7 @@ import type { Change, ChangeTerms } from '../../changes/change.js';
 import { type ChangeResult, ChangesService } from '../../changes/changes.service.js';
 import { ConfigurationKinds } from '../../changes/kinds/configuration-kinds.js';
 import { assertUnreferenced } from '../../changes/kinds/field-references.js';
+import { AddressesService } from '../../load-balancing/addresses/addresses.service.js';
 import type { Actor } from '../../platform/actor/actor.js';
 import { findOwnAccountId } from '../../platform/actor/customers.js';
 import { Clock } from '../../platform/config/clock.js';
@@ -126,6 +127,7 @@ export class SitesService {
     private readonly usage: StoreUsage,
     private readonly reports: Reports,
     private readonly kinds: ConfigurationKinds,
+    private readonly addresses: AddressesService,
     private readonly clock: Clock,
   ) {}
 
@@ -223,6 +225,7 @@ export class SitesService {
         site.tags = input.tags ?? site.tags;
         const before = structuredClone(site);
         await claim.enforce(tx, () => '/spec/domains');
+        await this.addVirtualIp(tx, actor, input, '');
         await this.applySpec(tx, actor, site, input.spec ?? {}, claim);
         assertOnlyLabelsChanged(actor, before, site);
       });
@@ -313,10 +316,21 @@ export class SitesService {
     for (const one of claims) taken.push(...(await one.enforce(tx, (domain) => `${at(indexOf(domain))}/spec/domains`)));
     for (const [index, { spec }] of inputs.entries())
       await assertServable(this.reports, DEFAULT_PHP_COLUMNS, spec, at(index));
+    for (const [index, input] of inputs.entries()) await this.addVirtualIp(tx, actor, input, at(index));
     const sites = await this.rows.add(tx, actor, inputs, at, claim, id);
     await assertNoNestedMailDomain(tx, sites.flatMap(listServedDomains));
     const advice = [...taken, ...(await this.adviceFor(tx, actor, terms, sites))];
     return { sites, advice: sites.some(hasUnusedCache) ? [...advice, UNUSED_WITH_APACHE] : advice };
+  }
+
+  private async addVirtualIp(
+    tx: EntityManager,
+    actor: Actor,
+    input: CreateSite | PatchSite,
+    at: string,
+  ): Promise<void> {
+    if (input.createAddress === true && input.spec?.virtualIp !== undefined)
+      await this.addresses.addIfNew(tx, actor, input.spec.virtualIp, `${at}/spec/virtualIp`);
   }
 
   private async adviceFor(

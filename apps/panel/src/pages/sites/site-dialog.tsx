@@ -20,6 +20,7 @@ import { useToasts } from '../../ui/toasts/toasts.js';
 import { useCreateSite, type NewSite, type SavedSite } from './new-site.js';
 import { Missing, useMissing } from './prerequisites.js';
 import { useSiteSettings } from './use-site-settings.js';
+import { VirtualIpField } from './virtual-ip-field.js';
 import { DEFAULT_WORDPRESS, isComplete, WordpressFields, type WordpressChoice } from './wordpress/wordpress.js';
 
 const t = texts.sites;
@@ -82,18 +83,22 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
     ...(mayShare && virtualIp !== '' ? { virtualIp } : {}),
   };
   const { dialog, patchOf } = useTwoEditors(site, { tags, spec: common });
+  const isNewIp = mayShare && virtualIp !== '' && !addresses.some(({ spec }) => spec.address === virtualIp);
+  const addition = isNewIp ? { createAddress: true } : {};
   const save = async (attempt: Attempt): Promise<SavedSite> => {
     if (site === null)
       return createSite(
         {
           ...(name.trim() !== '' && { name: name.trim() }),
           tags,
+          ...addition,
           spec: { ...common, ...(store === '' ? {} : { store }) },
         },
         { ...extras, hasDatabase, wordpress },
         attempt.dryRun,
       );
-    const { operation } = await answerOf(api.PATCH('/api/v1/sites/{id}', { ...patchOf(attempt) }));
+    const { params, body } = patchOf(attempt);
+    const { operation } = await answerOf(api.PATCH('/api/v1/sites/{id}', { params, body: { ...body, ...addition } }));
     return { operation, site: null };
   };
   return (
@@ -208,7 +213,7 @@ export function SiteDialog({ site, onClose, onMade }: SiteDialogProps): ReactEle
           />
         )}
         {mayShare && (
-          <Choice
+          <VirtualIpField
             label={t.virtualIp}
             pointer="/spec/virtualIp"
             value={virtualIp}
