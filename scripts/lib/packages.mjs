@@ -176,6 +176,7 @@ export const MAIL = [
 export const DATABASES = [
   { package: 'mariadb-server', anyOf: ['/usr/bin/mariadbd-safe'] },
   { package: 'mariadb-backup', anyOf: ['/usr/bin/mariadb-backup'] },
+  { package: 'bzip2', anyOf: ['/usr/bin/bzip2'] },
   {
     package: 'php-mysql',
     anyOf: ['8.2', '8.3', '8.4', '8.5'].map((version) => `/etc/php/${version}/mods-available/mysqli.ini`),
