@@ -146,6 +146,7 @@ it('reconciles forwarding before addresses, data before roles, and writers befor
     'ACME challenges',
     'page cache',
     'sites',
+    'cron jobs',
     'Adminer and webmail',
     'SMS gateway',
     'name server',

@@ -37,7 +37,16 @@ describe(rankByChange.name, () => {
       'apps/panel/src/main.tsx',
       directoriesOf(units.map(({ id }) => id).filter((id) => id.startsWith('test/browser/'))),
     ],
-    ['apps/panel/src/pages/access/any.tsx', ['test/browser/access', 'test/browser/panel', 'test/e2e/access']],
+    [
+      'apps/panel/src/pages/access/any.tsx',
+      [
+        'test/browser/access',
+        'test/browser/panel',
+        'test/browser/rules',
+        'test/browser/rules/buttons',
+        'test/e2e/access',
+      ],
+    ],
     ['apps/cli/src/commands/dns/any.ts', ['test/e2e/dns']],
     ['libs/acme/src/any.ts', ['test/e2e/https']],
     ['libs/smpp/src/index.ts', ['test/e2e/sms', 'test/e2e/sms/admin']],

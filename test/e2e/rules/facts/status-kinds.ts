@@ -88,6 +88,8 @@ export const OTHER_STATUSES: Readonly<Record<string, string>> = {
   policy: NO_HEALTH,
   account: NO_HEALTH,
   'sms-block-list': NO_HEALTH,
+  'sms-keyword': NO_HEALTH,
+  'sms-route': NO_HEALTH,
   'cron-job': 'Its status is its last run.',
   'address-provider': OUTSIDE,
   'certificate-authority': OUTSIDE,
