@@ -13533,6 +13533,7 @@ export interface components {
              * @example Move the shop to the new nodes
              */
             title: string;
+            /** @description Without edits, the operation waits for the nodes that have not confirmed the last set with this title. */
             items: components["schemas"]["NewChangeSetItem"][];
         };
         KernelSettingView: {

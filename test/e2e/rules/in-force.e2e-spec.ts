@@ -1,3 +1,5 @@
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Schemas } from '#libs/api-client';
@@ -60,6 +62,16 @@ describe('a change that a node has failed to apply', () => {
     expect([await attempt(), await attempt()]).toEqual(['failed', 'failed']);
     answerWith(answerQuestion);
     expect(await attempt()).toBe('succeeded');
+  });
+
+  it('also fails again in a repeated apply, which has nothing left to store', async () => {
+    const file = join(hosting.cluster.stores.dir, 'redirect.yaml');
+    await writeFile(file, '{ kind: redirect, site: shop, name: old, spec: { path: /old, target: / } }');
+    const attempt = async () => (await hosting.cli(admin.token!, 'apply', '-f', file, '--yes', '--wait')).status === 0;
+    answerWith(() => failed);
+    expect([await attempt(), await attempt()]).toEqual([false, false]);
+    answerWith(answerQuestion);
+    expect([await attempt(), await attempt()]).toEqual([true, true]);
   });
 });
 

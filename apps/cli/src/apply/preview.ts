@@ -27,6 +27,8 @@ export interface Preview {
   readonly impact: Schemas['ImpactView'] | null;
 }
 
+const RECENT_SETS = 100;
+
 /** Webhooks and users do not affect any node, so they are sent as separate requests instead of in the change set. */
 const isStored = ({ kind }: Edit): boolean => kind === 'webhook' || kind === 'user';
 const isInSet = (edit: Edit): boolean => edit.kind !== 'cluster' && !isStored(edit);
@@ -75,6 +77,14 @@ export class EditRequests {
     const answer = inSet.length === 0 ? null : await this.applySet(inSet, false);
     for (const edit of edits.filter(isStored)) await this.storeOne(edit, false);
     return answer;
+  }
+
+  /** If the last run with these files has not reached every node, waits for those nodes again. Otherwise returns null. */
+  async repeatUnfinished(): Promise<SetAnswer | null> {
+    const query = { kind: 'change-set.apply', limit: RECENT_SETS };
+    const { items } = unwrap(await this.session.api.GET('/api/v1/operations', { params: { query } })).body;
+    const last = items.find(({ subject }) => subject?.name === this.title);
+    return last === undefined || last.state === 'succeeded' ? null : this.applySet([], false);
   }
 
   private async applySet(edits: readonly Edit[], dryRun: boolean): Promise<SetAnswer> {

@@ -67,7 +67,7 @@ export class ChangePropagator {
     const published = await this.publisher.publish(tx, id);
     const announced = (await frame.announce?.(tx, id)) ?? 0;
     const isRepeated = !isChanged && published.length + announced === 0 && frame.operationId === undefined;
-    const resent = isRepeated ? await this.repeated.resend(tx, id) : 0;
+    const resent = isRepeated ? await this.repeated.resend(tx, id, subject) : 0;
     const impact = this.impacts.computeImpact(published);
     await this.control.guard(tx, frame, impact, id);
     const revision = await this.control.begin(tx, frame, id, impact);

@@ -1,6 +1,6 @@
 import { type Command, Option } from 'commander';
 import { joinNames } from '#libs/domain';
-import { asControlledChange, describeOutcome, secondsOf, type ControlledOptions } from '../../change.js';
+import { asControlledChange, describeOutcome, isAwaited, secondsOf, type ControlledOptions } from '../../change.js';
 import { EXIT, OperationFailed, UsageError } from '../../exit-codes.js';
 import { readDocuments } from '../../apply/document.js';
 import { APPLY_KINDS } from '../../apply/kinds/index.js';
@@ -76,6 +76,8 @@ export function addApply(
       const requests = new EditRequests(session, world.environment, title, options);
       const preview = await requests.preview({ ...plan, edits });
       if (preview.edits.length === 0) {
+        const repeated = isAwaited(options) && options.dryRun !== true ? await requests.repeatUnfinished() : null;
+        if (repeated?.operation) await session.follow(repeated.operation, secondsOf(options.wait ?? true));
         session.printer.text(null, documentOf(preview, null));
         session.printer.note('The cluster already matches the documents; nothing was changed.');
         return;
@@ -158,9 +160,10 @@ async function finish(
 ): Promise<void> {
   const { isBrief } = session.printer;
   const begun = answer?.operation ?? null;
-  const isAwaited = options.wait !== undefined && options.wait !== false;
   const operation =
-    begun !== null && isAwaited ? await session.follow(begun, secondsOf(options.wait ?? true), { isBrief }) : begun;
+    begun !== null && isAwaited(options)
+      ? await session.follow(begun, secondsOf(options.wait ?? true), { isBrief })
+      : begun;
   const { edits } = preview;
   const shown = operation === null ? {} : { operation: operation.id, state: operation.state };
   const revision = answer?.revision ?? null;

@@ -1,16 +1,6 @@
 import { ApiProperty, ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
-import {
-  ArrayMaxSize,
-  ArrayMinSize,
-  IsArray,
-  IsIn,
-  IsInt,
-  IsObject,
-  Matches,
-  Min,
-  ValidateNested,
-} from 'class-validator';
+import { ArrayMaxSize, IsArray, IsIn, IsInt, IsObject, Matches, Min, ValidateNested } from 'class-validator';
 import { ULID } from '#libs/domain';
 import { KIND_TYPES } from '#libs/kinds';
 import { PageQuery } from '../../platform/http/lists/list.dto.js';
@@ -73,9 +63,9 @@ export const EDITS_MAX = 10_000;
 
 /** Edits to apply immediately, without creating a change set first. */
 export class ApplyEdits extends NewChangeSet {
-  @ApiProperty({ type: [NewChangeSetItem], minItems: 1, maxItems: EDITS_MAX })
+  /** Without edits, the operation waits for the nodes that have not confirmed the last set with this title. */
+  @ApiProperty({ type: [NewChangeSetItem], maxItems: EDITS_MAX })
   @IsArray()
-  @ArrayMinSize(1)
   @ArrayMaxSize(EDITS_MAX)
   @IsObject({ each: true })
   @ValidateNested({ each: true })
