@@ -423,6 +423,8 @@ describe('load balancing in the panel', () => {
   });
 
   it('edits and deletes many services at once', async () => {
+    const persistence = { timeoutSeconds: 60, prefixLength: 24 };
+    await admin.patch(`/virtual-services/${(await serviceOf('blog')).id}`, { spec: { persistence } });
     await page.goto('/panel/services');
     await page.getByLabel('Select blog').check();
     await page.getByLabel('Select portal').check();
@@ -430,7 +432,7 @@ describe('load balancing in the panel', () => {
     await dialog().getByLabel('Persistence').selectOption('3600');
     await inDialog('Save').click();
     await dialog().waitFor({ state: 'hidden' });
-    expect(await serviceOf('blog')).toMatchObject({ spec: { persistence: { timeoutSeconds: 3600 } } });
+    expect(await serviceOf('blog')).toMatchObject({ spec: { persistence: { ...persistence, timeoutSeconds: 3600 } } });
     await page.getByLabel('Select blog').check();
     await page.getByLabel('Select portal').check();
     await button('Delete selected services').click();
@@ -445,7 +447,7 @@ describe('load balancing in the panel', () => {
     await page.goto('/panel/revisions');
     await page.getByRole('button', { name: 'Actions for revision 1', exact: true }).waitFor();
     await page.getByText('shop: scheduler wlc → rr').waitFor();
-    await page.getByText('Apply 2 changes').waitFor();
+    await page.getByText('Apply 2 changes').last().waitFor();
     await expectFit(page, 'revisions');
     const newest = page.getByRole('button', { name: /^Actions for revision/ }).first();
     await newest.click();

@@ -69,14 +69,21 @@ export function BulkEdit({ services, onClose, onDone }: BulkProps): ReactElement
   const [scheduler, setScheduler] = useState(KEEP);
   const [persistence, setPersistence] = useState(KEEP);
   const [enabled, setEnabled] = useState(KEEP);
-  const spec: Patch = {
+  const patchOf = ({ spec }: Service): Patch => ({
     ...(scheduler === KEEP ? {} : { scheduler: scheduler as Schemas['Scheduler'] }),
+    // The API replaces the persistence as a whole, and each service has its own prefix length and engine.
     ...(persistence === KEEP
       ? {}
-      : { persistence: persistence === '0' ? null : { timeoutSeconds: Number(persistence) } }),
+      : { persistence: persistence === '0' ? null : { ...spec.persistence, timeoutSeconds: Number(persistence) } }),
     ...(enabled === KEEP ? {} : { enabled: enabled === 'true' }),
-  };
-  const body = { ids: services.map(({ id }) => id), patch: { spec } };
+  });
+  const items = services.map((service) => ({
+    resource: 'virtual-service' as const,
+    action: 'update' as const,
+    id: service.id,
+    body: { spec: patchOf(service) },
+  }));
+  const body = { title: t.edit(services.length), items };
   const choices: [string, string, (value: string) => void, readonly (readonly [string, string])[]][] = [
     [
       texts.services.scheduler,
@@ -92,11 +99,11 @@ export function BulkEdit({ services, onClose, onDone }: BulkProps): ReactElement
       title={t.edit(services.length)}
       about={t.editAbout}
       submit={t.save}
-      isFit={Object.keys(spec).length > 0}
+      isFit={[scheduler, persistence, enabled].some((choice) => choice !== KEEP)}
       insist={{ codes: ['blast-radius'], text: texts.changes.insist }}
       send={({ over }) =>
         answerOf(
-          api.POST('/api/v1/virtual-services/bulk', {
+          api.POST('/api/v1/change-sets/apply', {
             params: { query: over !== null ? { confirmBlastRadius: true } : {} },
             body,
           }),

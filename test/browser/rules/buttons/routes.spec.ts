@@ -30,6 +30,7 @@ const UNUSED: Readonly<Record<string, string>> = {
   'GET /virtual-services/{id}/real-servers/{serverId}': ONE_OF_A_LIST,
   'PUT /virtual-services/{id}/real-servers': 'It is for `apply`. The panel adds, changes and removes each server.',
   'PUT /virtual-services/{id}/nodes/{nodeId}': "It is for scripts. The panel changes the node's real server.",
+  'POST /virtual-services/bulk': 'The panel sends a change set, in which each service keeps its persistence options.',
   'POST /sites/bulk': 'It is for scripts and `apply`. The panel adds one site at a time, or imports accounts.',
   'GET /operations/{id}/events': 'The panel has one event stream for everything.',
   'GET /change-sets': 'The panel shows only the change set that it is collecting.',

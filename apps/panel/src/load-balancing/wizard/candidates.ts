@@ -1,5 +1,5 @@
 import type { Schemas } from '#libs/api-client/browser';
-import type { ServerDraft } from './draft.js';
+import type { ServerDraft, ServiceDraft } from './draft.js';
 
 type Node = Schemas['NodeView'];
 
@@ -16,14 +16,17 @@ export const canBeRealServer = ({ spec }: Node): boolean =>
   spec.roles.some((role) => role !== 'director' && role !== 'manager' && role !== 'witness');
 
 /** Lists the nodes that could be real servers, followed by the external servers that the user has added. */
-export function listCandidates(nodes: readonly Node[], servers: readonly ServerDraft[]): Candidate[] {
+export function listCandidates(
+  nodes: readonly Node[],
+  { servers, usualMethod }: Pick<ServiceDraft, 'servers' | 'usualMethod'>,
+): Candidate[] {
   const own = nodes.filter(canBeRealServer).map((node): Candidate => {
     const plain: ServerDraft = {
       nodeId: node.id,
       name: node.name,
       isEnabled: false,
       weight: '1',
-      method: 'direct-routing',
+      method: usualMethod,
       port: '',
     };
     return { node, server: servers.find((server) => isSameServer(server, plain)) ?? plain };

@@ -12,6 +12,7 @@ import {
   withTemplate,
   type ServiceDraft,
 } from './draft.js';
+import { listCandidates } from './candidates.js';
 import { asCommands, asCurl, asIpvsadm, shellQuote, requestOf } from './equivalents.js';
 
 const server = {
@@ -126,6 +127,14 @@ describe('a setting that the user has not touched', () => {
     expect(specOf(untouched, policyWith({}), true)).toEqual(endpoint);
     expect(specOf({ ...untouched, policy: 'sticky' }, policyWith({}))).toEqual({ ...endpoint, policy: 'sticky' });
     expect(asCommands({ ...untouched, policy: 'sticky' }, true)).toMatch(/:7000 --policy sticky$/);
+  });
+
+  it("gives a new server the policy's forwarding method", () => {
+    const draft = withPolicy(untouched, policyWith({ forwardingMethod: 'masquerading' }), false);
+    const node = { id: 'N9', name: 'web-9', spec: { roles: ['app-server'] } } as Parameters<
+      typeof listCandidates
+    >[0][0];
+    expect(listCandidates([node], draft)).toMatchObject([{ server: { method: 'masquerading' } }]);
   });
 
   it("is the template's check only if the policy has none", () => {

@@ -44,6 +44,7 @@ export interface ServiceDraft extends Balancing {
   readonly isCheckChosen: boolean;
   /** What follows from the policy and the cluster; see `withPolicy`. */
   readonly inheritedChecks: number | null;
+  readonly usualMethod: ServerDraft['method'];
   readonly failoverScheduler: Schemas['Scheduler'] | null;
   readonly schedulerFlags: readonly Schemas['SchedulerFlag'][];
   readonly servers: readonly ServerDraft[];
@@ -74,6 +75,7 @@ export const EMPTY_DRAFT: ServiceDraft = {
   persistence: null,
   isCheckChosen: false,
   inheritedChecks: null,
+  usualMethod: 'direct-routing',
   failoverScheduler: null,
   schedulerFlags: [],
   servers: [],
@@ -128,6 +130,7 @@ export function withPolicy(draft: ServiceDraft, policy: Policy | undefined, isPa
   const flags = persistenceOf(draft, policy) === 0 ? (['mh-fallback', 'mh-port'] as const) : (['mh-fallback'] as const);
   return {
     ...draft,
+    usualMethod: policy?.spec.forwardingMethod ?? 'direct-routing',
     failoverScheduler: isPaired && isUnchosen ? 'mh' : null,
     schedulerFlags: isPaired && draft.scheduler === 'mh' ? flags : [],
     inheritedChecks:

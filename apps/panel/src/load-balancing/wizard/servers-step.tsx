@@ -165,7 +165,7 @@ export function ServersStep({ draft, onChange, trial, isDraftValid }: ServersSte
               </Tr>
             </Thead>
             <Tbody>
-              {listCandidates(items, draft.servers).map((line) => (
+              {listCandidates(items, draft).map((line) => (
                 <Fragment key={line.server.nodeId ?? line.server.name}>
                   <ServerRow
                     line={line}
@@ -204,7 +204,7 @@ export function ServersStep({ draft, onChange, trial, isDraftValid }: ServersSte
                 const name = outside.trim();
                 setMistyped(!isAddress(name));
                 if (!isAddress(name)) return;
-                put({ nodeId: null, name, isEnabled: true, weight: '1', method: 'direct-routing', port: '' });
+                put({ nodeId: null, name, isEnabled: true, weight: '1', method: draft.usualMethod, port: '' });
                 setOutside('');
               }}
             >

@@ -31,7 +31,7 @@ const outside: ServerDraft = {
   port: '',
 };
 const nodes = [nodeOf('1', '10.0.0.1'), nodeOf('2', '2001:db8::2'), nodeOf('3', '10.0.0.3', ['director'])];
-const lines = listCandidates(nodes, [outside]);
+const lines = listCandidates(nodes, { servers: [outside], usualMethod: 'direct-routing' });
 const trial: Trial = {
   id: 'T',
   createdAt: '',

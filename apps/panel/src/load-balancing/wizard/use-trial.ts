@@ -53,7 +53,7 @@ export function usePolledTrial(started: Trial | null): Trial | null {
 export function useTrial(draft: ServiceDraft): DraftTrial {
   const nodes = useNodes();
   const key = trialKey(draft);
-  const asked = testableServers(draft, listCandidates(nodes.data?.items ?? [], draft.servers));
+  const asked = testableServers(draft, listCandidates(nodes.data?.items ?? [], draft));
   const begin = useMutation({ mutationFn: startTrial });
   const started = begin.data?.key === key ? begin.data.trial : null;
   const trial = usePolledTrial(started);
