@@ -57,6 +57,7 @@ function messageOf(issue: Issue, value: unknown): string {
     case 'invalid_union':
       return unionMessage(issue, value);
     case 'invalid_format':
+      if ('prefix' in issue) return `must begin with ${String(issue.prefix)}`;
       return issue.format === 'regex' ? issue.message : `must be ${articled(formatName(issue.format))}`;
     default:
       return issue.message;
