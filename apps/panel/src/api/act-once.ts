@@ -37,7 +37,9 @@ export function actingOnce(send: Send): Send {
 
     const isRepeated = former !== undefined && Date.now() - former.startedAt < REPEAT_WITHIN_MS;
     const attempt = isRepeated ? former : { idempotencyKey: crypto.randomUUID(), startedAt: Date.now(), answer: null };
-    const answer = send(withKey(request, attempt.idempotencyKey));
+    // The clone has turned the body into a blob, which the browser's developer tools cannot show.
+    const readable = isJson && body !== '' ? new Request(request, { body }) : request;
+    const answer = send(withKey(readable, attempt.idempotencyKey));
     attempts.set(wish, { ...attempt, answer });
     latest = { ...attempt, wish, answer };
     try {
