@@ -394,7 +394,9 @@ describe('a site', () => {
     await watch();
     await watch();
     await open('Dashboard');
-    await page.locator('.attention-down li', { hasText: 'The site shop.example is down' }).getByRole('link').click();
+    const problem = page.locator('.attention-down li', { hasText: 'The site shop.example is down' });
+    await problem.getByRole('link', { name: 'shop.example' }).waitFor();
+    await problem.getByRole('link', { name: 'main' }).click();
     await page.getByRole('heading', { name: /^Danger.*nginx does not run/ }).waitFor();
     await page.getByTitle('The site shop.example is down').getByLabel('The cluster is down').waitFor();
     await expect.poll(() => page.title()).toMatch(/^● [1-9]\d* down – Sites/);
@@ -462,7 +464,7 @@ describe('a site', () => {
     const act = async (store: string, what: string): Promise<void> => {
       await button(`Actions: ${store}`).click();
       // If a menu entry appeared or disappeared, another entry, such as "Delete", would move under the pointer.
-      await page.getByRole('menuitem').nth(6).getByText('Delete…').waitFor();
+      await page.getByRole('menuitem').nth(7).getByText('Delete…').waitFor();
       await page.getByRole('menuitem', { name: what }).click();
       if (what === 'Move its sites…') {
         const asked = page.waitForRequest((request) => request.postData()?.includes('"together":true') === true);

@@ -537,7 +537,7 @@ describe('every read', () => {
       [`/nodes/${NODE}`]: 3,
       '/addresses?limit=50': 3,
       '/health': 5,
-      '/cluster': 3,
+      '/cluster': 4,
       '/operations?limit=50': 3,
       '/events?limit=50': 2,
       '/alarms?limit=50': 2,

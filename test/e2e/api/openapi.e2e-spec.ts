@@ -83,6 +83,7 @@ const WITHOUT_BODY = [
   'checks',
   'confirm',
   'cron-jobs/{id}/runs',
+  'cron-jobs/{id}/stop',
   'diagnosis',
   'director-drill',
   'dns-zones/{id}/examine',
