@@ -466,6 +466,8 @@ describe('a node that is down', () => {
   it('is named by the operations that wait for it, and blocks no change to a service', async () => {
     away = await HandMachine.join(manager, stores, 'node-away', ['app-server']);
     const { reader } = manager.app.get(Transactor, { strict: false });
+    // An operation keeps waiting for a silent node that passes its health checks.
+    deadServers.add('10.77.0.29');
     const addresses = JSON.stringify([{ address: '10.77.0.29', prefixLength: 24 }]);
     await reader.query('UPDATE machine SET addresses = $2 WHERE id = $1', [away.id, addresses]);
     const made = await admin.post(
