@@ -20,7 +20,7 @@ export const COUPLED_FIELDS: Readonly<Record<string, readonly string[]>> = {
   'dns-zone spec.records[].type': ['spec.records[].value'],
 };
 
-/** Inputs that steer the request or fill in other inputs, by subject. */
+/** For each kind, the labels of inputs that save no field, such as the time limit for confirming a change. */
 export const INPUTS_WITHOUT_FIELD: Readonly<Record<string, readonly string[]>> = {
   'virtual-service': [texts.changes.within],
   'real-server': [texts.changes.within],

@@ -85,7 +85,7 @@ export class Truth {
     return this.isOn(ACTIVE_DIRECTOR) && this.hasAppServer && !this.isBroken(program);
   }
 
-  /** Lists everything that keeps a site from working, by the names of the API's causes. */
+  /** Lists the values of `availability.cause` that would be true for this site under the played faults. */
   listCauses(site: string): string[] {
     const { store, database } = SITES[site]!;
     const causes = {

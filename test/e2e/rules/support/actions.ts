@@ -3,7 +3,7 @@ import type { SampleCluster } from './sample-cluster.js';
 
 type Method = 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
-/** A request, with the names of the sample objects whose ids are in its path, separated by slashes. */
+/** `sample` names the object for each `{id}` in the route, such as `shop/web-1` for a service and a node. */
 export type Request = readonly [route: `${Method} /${string}`, sample?: string | undefined, body?: Body];
 type Body = object | ((findId: FindId) => Promise<object>);
 type FindId = (list: string, name?: string) => Promise<string>;
@@ -119,7 +119,7 @@ export const ACTIONS: readonly Action[] = [
 const NO_SETTING = 'It runs something once, and changes no setting.';
 const DATA = 'It changes data, which backups cover and the history does not.';
 const FOR_GOOD = 'It deletes data for good, and says so before.';
-const REAL_AGENTS = 'It needs real agents. Its own spec takes it back.';
+const REAL_AGENTS = 'It needs reports or answers that the nodes of the sample cluster do not give.';
 
 const withReason = (reason: string, routes: readonly string[]) => routes.map((route) => [route, reason] as const);
 

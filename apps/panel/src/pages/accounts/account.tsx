@@ -62,7 +62,7 @@ function SitesCard({ account: { status } }: { account: Account }): ReactElement 
   );
 }
 
-/** This is what is left after a terminated account has been resumed. */
+/** Resuming a terminated account does not restore its sites, so the page must say that they are still deleted. */
 const hasOnlyDeletedSites = ({ spec, status: { sites } }: Account): boolean =>
   spec.state !== 'terminated' && sites.length > 0 && sites.every(({ state }) => state === 'archived');
 

@@ -15,7 +15,7 @@ import { listPages, type Samples } from './pages.js';
 const ONE_TIME = 'good for one login';
 const PASSWORD = 'a password for tests only';
 
-/** `owner` is a login of the site's account. `grantee` is a customer, and `helper` a viewer, with grants. */
+/** `owner` is a login of the site's account. `grantee` is a customer with a grant, and `helper` a viewer with grants. */
 export type User = 'admin' | 'operator' | 'viewer' | 'helper' | 'owner' | 'grantee';
 
 export interface WalkResult {
