@@ -79,9 +79,7 @@ export function FieldInput({ name, field, value, isNew, siteId, onChange }: Inpu
       const isEntered = isNew && field.isGenerated !== true;
       const isRequired = isEntered && field.isOptional !== true;
       const advice = isEntered ? help : `${field.formHelp ?? help} ${isNew ? t.generateSecret : t.keepSecret}`;
-      return (
-        <TextField {...common} help={advice} isRequired={isRequired} type="password" autoComplete="new-password" />
-      );
+      return <TextField {...common} help={advice} isRequired={isRequired} type="password" />;
     }
   }
 }

@@ -164,7 +164,7 @@ function KindField({ field, pointer, value, onChange }: KindFieldProps): ReactEl
         pointer={pointer}
         value={value}
         onChange={onChange}
-        {...(field === 'password' ? { type: 'password', autoComplete: 'new-password' } : {})}
+        {...(field === 'password' ? { type: 'password' } : {})}
       />
     );
   }

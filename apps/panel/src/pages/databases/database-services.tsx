@@ -128,7 +128,6 @@ export function ServiceForm({ present, onClose }: { present: Service | null; onC
             label={t.password}
             help={present === null ? undefined : texts.kinds.keepSecret}
             type="password"
-            autoComplete="new-password"
             isRequired={present === null}
             {...field('password', '/spec/external')}
           />

@@ -103,7 +103,6 @@ export function TransferDialog({ what, siteId, database, onClose }: TransferDial
             label={t.password}
             help={t.passwordHelp}
             type="password"
-            autoComplete="new-password"
             value={password}
             onChange={setPassword}
             pointer="/password"

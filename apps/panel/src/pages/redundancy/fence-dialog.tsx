@@ -74,13 +74,7 @@ export function FenceDialog({ node, device, revision, onClose }: FenceProps & { 
       <TextField {...field('host')} isRequired autoFocus />
       <TextField {...field('port')} help={t.portHelp} type="number" min={1} max={65_535} />
       {kind !== 'apc' && <TextField {...field('userName')} isRequired />}
-      <TextField
-        {...field('password')}
-        label={kind === 'apc' ? t.community : t.password}
-        type="password"
-        autoComplete="new-password"
-        isRequired
-      />
+      <TextField {...field('password')} label={kind === 'apc' ? t.community : t.password} type="password" isRequired />
       {kind !== 'ipmi' && <TextField {...field('target')} help={t.targetHelp[kind]} isRequired={kind !== 'redfish'} />}
       {kind !== 'ipmi' && kind !== 'apc' && (
         <Checkbox

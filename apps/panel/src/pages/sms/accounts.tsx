@@ -132,7 +132,6 @@ function AccountForm({ present, onClose }: { present: Account | null; onClose: (
             <TextField
               label={t.secret}
               type="password"
-              autoComplete="new-password"
               value={secret}
               onChange={setSecret}
               pointer="/spec/callback/secret"
@@ -198,7 +197,6 @@ function AccountForm({ present, onClose }: { present: Account | null; onClose: (
         label={t.password}
         help={present === null ? t.passwordHelp : t.passwordKeep}
         type="password"
-        autoComplete="new-password"
         value={password}
         onChange={setPassword}
         pointer="/spec/password"

@@ -118,7 +118,6 @@ function KeywordForm({ present, onClose }: { present: Keyword | null; onClose: (
         <TextField
           label={t.secret}
           type="password"
-          autoComplete="new-password"
           value={secret}
           onChange={setSecret}
           pointer="/spec/action/secret"

@@ -58,7 +58,6 @@ export function SmppFields({ draft, isNew, set }: TransportFieldsProps): ReactEl
       <TextField
         label={t.password}
         type="password"
-        autoComplete="new-password"
         value={draft.secret}
         onChange={(secret) => set({ secret })}
         pointer={`${AT}/password`}
@@ -131,7 +130,6 @@ export function HttpFields({ draft, isNew, set }: TransportFieldsProps): ReactEl
       <TextField
         label={t.secret}
         type="password"
-        autoComplete="new-password"
         value={draft.secret}
         onChange={(secret) => set({ secret })}
         pointer={`${AT}/secret`}
@@ -173,7 +171,6 @@ export function ReceiptFields({ draft, isNew, set }: TransportFieldsProps): Reac
             label={t.receiptKey}
             help={isNew ? t.receiptKeyHelp : t.keep}
             type="password"
-            autoComplete="new-password"
             value={draft.receiptKey}
             onChange={(receiptKey) => set({ receiptKey })}
             pointer={`${AT}/receiptKey`}
@@ -223,7 +220,6 @@ export function ModemFields({ draft, isNew, set }: TransportFieldsProps): ReactE
           key={place}
           label={all.length === 1 ? t.pin : texts.rareSettings.pinOf(path)}
           type="password"
-          autoComplete="new-password"
           value={draft.pins[path] ?? ''}
           onChange={(pin) => set({ pins: { ...draft.pins, [path]: pin } })}
           pointer={`${AT}/devices/${place}/pin`}

@@ -72,8 +72,7 @@ function Typed({ input, pointer, value, onChange }: InputProps<TypedInput>): Rea
   };
   const common = { ...rest, pointer, value: text, onChange: change };
   if (type === 'lines') return <LinesField {...common} />;
-  const autoComplete = type === 'password' ? 'new-password' : 'off';
-  return <TextField {...common} type={type} placeholder={String(usual ?? '')} autoComplete={autoComplete} />;
+  return <TextField {...common} type={type} placeholder={String(usual ?? '')} />;
 }
 
 function Input({ input, ...props }: InputProps<ValueInput>): ReactElement {

@@ -42,7 +42,6 @@ function ChangePassword({ onClose }: { onClose: () => void }): ReactElement {
         label={t.next(MIN_LENGTH)}
         pointer="/newPassword"
         type="password"
-        autoComplete="new-password"
         fault={isShort ? t.tooShort(MIN_LENGTH) : null}
         value={newPassword}
         onChange={setNew}
@@ -51,7 +50,6 @@ function ChangePassword({ onClose }: { onClose: () => void }): ReactElement {
       <TextField
         label={t.again}
         type="password"
-        autoComplete="new-password"
         fault={differs ? t.differ : null}
         value={again}
         onChange={setAgain}

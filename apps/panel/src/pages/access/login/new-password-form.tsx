@@ -36,7 +36,6 @@ export function NewPasswordForm({ saving, children, isReady = true }: NewPasswor
       <TextField
         label={texts.newPassword.next(MIN_LENGTH)}
         type={'password'}
-        autoComplete={'new-password'}
         fault={(isTried || newPassword !== '') && lacking > 0 ? texts.newPassword.lacking(lacking) : null}
         value={newPassword}
         onChange={setNew}
@@ -46,7 +45,6 @@ export function NewPasswordForm({ saving, children, isReady = true }: NewPasswor
       <TextField
         label={texts.newPassword.again}
         type={'password'}
-        autoComplete={'new-password'}
         fault={(isTried ? newPassword === again : newPassword.startsWith(again)) ? null : texts.newPassword.differs}
         value={again}
         onChange={setAgain}

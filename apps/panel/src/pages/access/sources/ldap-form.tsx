@@ -54,7 +54,6 @@ export function LdapForm({ view }: { view: SourcesView }): ReactElement {
       help={t.help[field]}
       pointer={`/spec/ldap/${field}`}
       type={field === 'bindPassword' ? 'password' : field === 'timeoutSeconds' ? 'number' : 'text'}
-      autoComplete={field === 'bindPassword' ? 'new-password' : 'off'}
       value={draft.fields[field]}
       onChange={(value) => setFields({ [field]: value })}
     />

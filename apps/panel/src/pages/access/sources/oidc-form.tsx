@@ -48,7 +48,7 @@ export function OidcForm({ view }: { view: SourcesView }): ReactElement {
     };
     if (name === 'ca') return <LinesField key={name} {...shared} />;
     if (name === 'clientSecret') {
-      return <TextField key={name} type="password" autoComplete="new-password" {...shared} />;
+      return <TextField key={name} type="password" {...shared} />;
     }
     return <TextField key={name} type={name === 'timeoutSeconds' ? 'number' : 'text'} {...shared} />;
   };

@@ -73,7 +73,6 @@ export function LdapTest({ specOf }: { specOf: () => Schemas['UserSourcesSpecPat
         help={t.testPasswordHelp}
         pointer="/password"
         type="password"
-        autoComplete="new-password"
         value={password}
         onChange={setPassword}
       />

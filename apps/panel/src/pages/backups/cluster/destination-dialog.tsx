@@ -111,7 +111,6 @@ export function DestinationDialog({
           <TextField
             {...bind('secretAccessKey')}
             type="password"
-            autoComplete="new-password"
             {...(saved.accessKeyId === null ? { isRequired: true } : { help: t.keepSecret })}
           />
           <TextField {...bind('region')} help={t.regionHelp} />

@@ -23,7 +23,6 @@ export function AdditionalChannels({
     <TextField
       {...t.fields[name]}
       type={type}
-      autoComplete={type === 'password' ? 'new-password' : 'off'}
       pointer={`/spec/${field}`}
       value={draft[name]}
       onChange={(value) => onChange({ ...draft, [name]: value })}

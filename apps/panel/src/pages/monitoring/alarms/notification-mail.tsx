@@ -74,9 +74,7 @@ export function MailFields({
           />
           <TextField {...bind('port')} type="number" min={1} max={65_535} />
           <TextField {...bind('userName')} />
-          {draft.userName.trim() !== '' && (
-            <TextField {...bind('password')} type="password" autoComplete="new-password" />
-          )}
+          {draft.userName.trim() !== '' && <TextField {...bind('password')} type="password" />}
           {draft.tls !== 'none' && <PemField {...bind('ca')} />}
         </>
       )}

@@ -40,7 +40,7 @@ function ServerFields({
       <TextField label={t.port} pointer="/server/port" type="number" min={1} max={65_535} {...bind('port')} />
       <TextField label={t.user} pointer="/server/user" isRequired {...bind('user')} />
       <TextField label={t.login} help={t.loginHelp} pointer="/server/login" isRequired {...bind('login')} />
-      <TextField label={t.password} type="password" autoComplete="new-password" {...bind('password')} />
+      <TextField label={t.password} type="password" {...bind('password')} />
       <PemField label={t.key} help={t.keyHelp} pointer="/server/credential" {...bind('key')} />
     </>
   );

@@ -62,7 +62,6 @@ export function UploadAccountForm({ site, present, onClose }: UploadAccountFormP
           help={present === null ? t.newPasswordHelp : t.passwordHelp}
           pointer="/spec/password"
           type="password"
-          autoComplete="new-password"
           value={typed}
           onChange={setTyped}
         />
