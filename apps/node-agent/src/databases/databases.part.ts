@@ -76,6 +76,8 @@ export class DatabasesPart implements MachinePart {
     // After a restart of the agent, the writer roles must be resumed without delay.
     const patienceMs = this.machineId === null ? 0 : PATIENCE_MS;
     this.machineId = document?.machineId ?? '';
+    // Until a running server has applied such a change, former passwords and rights still work.
+    const isReload = [...this.services.values()].some((service) => service.servesOtherUsers(servers.get(service.id)));
     const changed = [...this.services.values()].filter((service) => service.configure(servers.get(service.id) ?? null));
     let isApplied = false;
     const applied = Promise.all(changed.map((service) => service.refresh())).then(() => (isApplied = true));
@@ -89,7 +91,7 @@ export class DatabasesPart implements MachinePart {
         ? applied
         : Promise.race([applied, this.context.clock.sleep(patienceMs, waited.signal)]));
       waited.abort();
-      this.context.effects?.expect('The database server is still applying the change.', () => isApplied);
+      this.context.effects?.expect('The database server is still applying the change.', () => isApplied, { isReload });
     }
     const failures = [...socketFailures, ...this.listWanted().flatMap(listFailures)];
     return { aim: '', steps: [], failures, warnings: this.listWanted().flatMap(listWarnings) };

@@ -6,7 +6,7 @@ import { text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Connection, createConnection } from 'mysql2/promise';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { databaseSocketPath } from '#libs/contracts';
+import { databaseSocketPath, type MachineState } from '#libs/contracts';
 import { freePort, whileHung } from '#libs/testing';
 import { isKilledWhenHung, survives } from '../testing/hangs.js';
 import { withSql } from './server/sql.js';
@@ -80,6 +80,20 @@ describe('the probes of a database service', { timeout: 180_000 }, () => {
       await sleep(12_000);
     });
     await expect(result).resolves.toBe('answered');
+  });
+
+  it.each([
+    ['its users', { users: [] }, true],
+    ['its memory', { memoryMegabytes: 256 }, false],
+  ])('say whether a stalled server goes on with the former state of %s', async (_what, change, isReload) => {
+    onTestFinished(expectServing);
+    const sections = { databaseServers: [{ ...service, ...change }] };
+    await whileHung([await serverPid()], async () => {
+      await node.agent.part.reconcile({ machineId: node.machineId, revision: 2, sections } as MachineState);
+      const delays = node.effects.waitForAll();
+      node.effectsClock.pass(60_000);
+      expect((await delays).at(-1)).toMatchObject({ isReload });
+    });
   });
 
   it('leave a server alone that has too many connections', async () => {

@@ -92,6 +92,11 @@ export class HostedService {
     return hasChanged;
   }
 
+  /** Whether the server is serving, with other users or rights than those of `next`. */
+  servesOtherUsers(next: DatabaseServer | undefined): boolean {
+    return this.condition.state === 'serving' && !isDeepStrictEqual(next?.users ?? [], this.wanted?.users ?? []);
+  }
+
   /** Resolves when the configuration has been applied as far as possible, and the sizes have been measured again. */
   refresh(): Promise<void> {
     this.upkeepDueAtMs = -Infinity;

@@ -20,6 +20,8 @@ import { Log } from '../../shared/log.js';
 import { CpanelBackups } from '../../site-imports/databases/cpanel-backups.js';
 import { DatabaseBackups, type ServedService, listServedServices } from '../../backups/database-backups.js';
 import type { BackupOptions } from '../../backups/nightly-backups.js';
+import { PendingEffects } from '../../machine-state/pending-effects.js';
+import { FakeClock } from '../../testing/fake-clock.js';
 import { createSkippingClock } from '../../testing/skipping-clock.js';
 import { composeDatabases, type Databases } from '../compose-databases.js';
 import type { HostedService } from '../hosted-service.js';
@@ -68,6 +70,9 @@ export const newServer = (fields: Partial<DatabaseServer>): DatabaseServer => ({
 export class DatabaseNode {
   readonly machineId = ulid();
   readonly clock = createSkippingClock();
+  /** The time limits of `effects` run only when a test lets this clock pass. */
+  readonly effectsClock = new FakeClock();
+  readonly effects = new PendingEffects(this.effectsClock);
   agent: DatabaseAgent;
   /** The warnings of the last `apply`. */
   warnings: string[] = [];
@@ -146,6 +151,7 @@ export class DatabaseNode {
       commands: new SpawnRunner(),
       bootId: 'boot',
       clock: this.clock,
+      effects: this.effects,
       log: new Log(
         'warn',
         (line) => void process.stderr.write(line),

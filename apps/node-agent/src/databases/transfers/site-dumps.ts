@@ -5,7 +5,7 @@ import { type CommandPayload, databaseSocketPath, NO_MAIL_GROUP, type ServedSite
 import { DomainError, messageOf, OwnerConflict, SERVER_UNAVAILABLE } from '#libs/errors';
 import type { Clock } from '../../shared/clock.js';
 import { CommandInterrupted } from '../../shared/command-errors.js';
-import { asSiteUser, type RunAsSite, statAsSite } from '../../shared/site-user.js';
+import { asSiteUser, canReadHome, type RunAsSite } from '../../shared/site-user.js';
 import { HOUR_MS, withTimeLimit } from '../../shared/time-limit.js';
 import { until } from '../../shared/until.js';
 import { withSql } from '../server/sql.js';
@@ -100,12 +100,7 @@ export class SiteDumps {
     const uid = sites().find((one) => one.user === user)?.uid;
     if (uid !== undefined) {
       const [run, home] = [asSiteUser(uid), `${www}/${user}`];
-      await until(
-        async () => (await statAsSite(run, `${home}/`).catch(() => null)) !== null,
-        MOUNT_SECONDS,
-        clock,
-        1000,
-      );
+      await until(() => canReadHome(uid, home), MOUNT_SECONDS, clock, 1000);
       const search = [`${home}/dumps`, '-maxdepth', '1', '-name', nameUnfinished('*'), '-delete'];
       await run('/usr/bin/env', ['-C', '/', '/usr/bin/find', ...search], {
         signal: AbortSignal.timeout(CLEANUP_MS),
