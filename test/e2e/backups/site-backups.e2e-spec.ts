@@ -470,6 +470,25 @@ describe('the backups of a site', () => {
     expect(await restore()).toMatch(/could not be stopped on db-1: port 81 is in use\.$/);
   });
 
+  it('fail if a node does not serve the restored site again, and say that it was restored', async () => {
+    onTestFinished(() => {
+      delete database.report;
+      for (const { orders } of [storage, database]) orders.length = 0;
+    });
+    const exceptions = [{ id: readServed()!.id, message: 'PHP does not start' }];
+    database.report = (revision) => ({
+      siteStates: { revision, exceptions: readServed()?.state === 'active' ? exceptions : [] },
+    });
+    await cli('backups restore shop 2026-12-20');
+    const hurry = `WITH hurried AS (UPDATE site_restore SET progress = progress || '{"begunAt": "2020-01-01T00:00:00Z"}'
+      WHERE is_open AND progress -> 'steps' ->> 0 = 'release' AND progress ? 'awaited' RETURNING 1) TABLE hurried`;
+    await expect.poll(() => manager.query(hurry), { timeout: 60_000 }).toHaveLength(1);
+    await expect.poll(async () => (await readRuns())[0]?.state, { timeout: 60_000 }).toBe('failed');
+    expect((await readRuns())[0]!.messages.join(' ')).toMatch(
+      /are now those of the backup .* not served again yet on db-1: PHP does not start\.$/,
+    );
+  });
+
   it('refuse other work on the site during a restore, and go on when its node is back', async () => {
     onTestFinished(() => {
       for (const { orders } of [storage, database]) orders.length = 0;

@@ -1,5 +1,7 @@
 /** Decides the course of a restore (ADR 0069). It does no I/O. */
 import type { RestoreStepResult } from '#libs/contracts';
+import { ASK_PROVIDER } from '#libs/errors';
+import type { OperationFailure } from '../../records/operations/operation.js';
 import type { RestoreHold } from '../../sites/model/restore-holds.js';
 import type { RestoreProgress, RestoreTerms, Step } from './site-restore.js';
 
@@ -9,6 +11,9 @@ export type StepOutcome =
 
 const ATTEMPTS = 3;
 const OVER_QUOTA = 'The present files could not be backed up, and the site is over its quota. Ask an operator.';
+const NOT_SERVED = 'Not all servers serve the site again yet.';
+const KEEPS_TRYING = 'Check these nodes. They keep trying to serve the site, so do not restore it again.';
+const START_AGAIN = 'This is not retried automatically. Fix the cause, and start it again.';
 const describeUnsaved = (part: string): string =>
   `The restored ${part} could not be backed up, so a recovery would bring back the replaced ones. Make an extra backup.`;
 /** The warnings for the steps that a restore gives up after its last attempt. */
@@ -114,6 +119,7 @@ export function advance(
     });
   // The database server may have accepted the dumps just before the error, so `settle` asks it whether it did.
   if (step === 'load') return { ...ended, steps: ['settle'], error, errorForOwner };
+  if (step === 'release') return goOn({ unserved: error });
   if (step === 'mail') return goOn({ error, errorForOwner });
   const warning = step && GIVEN_UP[step];
   if (warning !== undefined && failures + 1 >= ATTEMPTS) return goOn(warn(warning, error));
@@ -132,4 +138,17 @@ export function describeEnd(terms: RestoreTerms, { isCommitted, savedAs, savePro
   const undo =
     saveProblem === 'failed' ? '' : ` What they replaced is in the backup ${savedAs}, so this restore can be undone.`;
   return `The ${list} of ${site} are now those of the backup ${backup}.${undo}`;
+}
+
+/** Returns the failure that follows the restore's `summary`, or null if the user has got what they asked for. */
+export function describeFailure(summary: string, progress: RestoreProgress): OperationFailure | null {
+  const { isCommitted, error, errorForOwner = ASK_PROVIDER, unserved } = progress;
+  if (error === undefined && unserved === undefined) return null;
+  const outcome = isCommitted === true && error !== undefined ? `${summary} The mail was not restored.` : summary;
+  return {
+    code: 'command-failed',
+    message: [outcome, error, unserved].filter((sentence) => sentence !== undefined).join(' '),
+    hint: error === undefined ? KEEPS_TRYING : START_AGAIN,
+    forOwner: `${outcome} ${error === undefined ? `${NOT_SERVED} ${ASK_PROVIDER}` : errorForOwner}`,
+  };
 }

@@ -1,6 +1,6 @@
 import { Injectable } from '@nestjs/common';
 import type { EntityManager } from 'typeorm';
-import { ASK_PROVIDER, messageOf } from '#libs/errors';
+import { messageOf } from '#libs/errors';
 import { BackgroundLoop } from '../../platform/common/background-loop.js';
 import { Clock } from '../../platform/config/clock.js';
 import { lockUntilCommit } from '../../platform/database/advisory-locks.js';
@@ -10,7 +10,7 @@ import { OperationsService } from '../../records/operations/operations.service.j
 import { SiteEntity } from '../../sites/model/site.entity.js';
 import { ManagerBackups } from '../manager/manager-backups.js';
 import { nameBackupAt } from '../restore-terms.js';
-import { advance, changesConfiguration, describeEnd, type StepOutcome } from './restore-course.js';
+import { advance, changesConfiguration, describeEnd, describeFailure, type StepOutcome } from './restore-course.js';
 import { SiteHolds } from './site-holds.js';
 import {
   lockUnchanged,
@@ -157,29 +157,27 @@ export class RestoreWatch extends BackgroundLoop {
 
   private async end(tx: EntityManager, restore: SiteRestore, reason?: string): Promise<void> {
     const { operationId, terms, progress } = restore;
-    const { isCommitted, error, notes, warnings } = progress;
+    const { isCommitted, notes, warnings } = progress;
     await saveRestore(tx, { ...restore, isOpen: false, hold: null });
     if (isCommitted === true && changesConfiguration(terms)) await this.backUpManager();
     const summary = reason ?? describeEnd(terms, progress);
     await this.explain(tx, restore, summary);
-    if (error === undefined && reason === undefined) {
-      for (const note of [summary, ...notes])
-        await this.operations.log(operationId, { line: `manager: 100 % ${note}`, note }, tx);
-      for (const [index, warning] of warnings.entries())
-        await this.operations.log(
-          operationId,
-          { line: `manager: 100 % ${warning}`, note: progress.warningsForOwner?.at(index - warnings.length) },
-          tx,
-        );
-      return this.operations.succeed(operationId, null, tx, warnings.length === 0 ? null : warnings.join(' '));
-    }
-    const outcome = isCommitted === true ? `${summary} The mail was not restored.` : summary;
-    const forOwner = `${outcome} ${progress.errorForOwner ?? ASK_PROVIDER}`;
-    const hint = 'This is not retried automatically. Fix the cause, and start it again.';
-    return this.operations.fail(
-      operationId,
-      { code: 'command-failed', message: `${outcome} ${error ?? ''}`.trim(), hint, forOwner },
-      tx,
-    );
+    const failure = describeFailure(summary, progress);
+    if (failure !== null) return this.operations.fail(operationId, failure, tx);
+    if (reason !== undefined)
+      return this.operations.fail(
+        operationId,
+        { code: 'command-failed', message: reason, hint: null, forOwner: reason },
+        tx,
+      );
+    for (const note of [summary, ...notes])
+      await this.operations.log(operationId, { line: `manager: 100 % ${note}`, note }, tx);
+    for (const [index, warning] of warnings.entries())
+      await this.operations.log(
+        operationId,
+        { line: `manager: 100 % ${warning}`, note: progress.warningsForOwner?.at(index - warnings.length) },
+        tx,
+      );
+    return this.operations.succeed(operationId, null, tx, warnings.length === 0 ? null : warnings.join(' '));
   }
 }

@@ -14,8 +14,8 @@ import { chooseHold, type StepOutcome } from './restore-course.js';
 import { type RestoreProgress, saveRestore, type SiteRestore } from './site-restore.js';
 
 /** How long the app servers may take to stop the site, and to serve it again. */
-const PATIENCE_MS = { hold: 180_000, release: 20_000 } as const;
-type HoldStep = keyof typeof PATIENCE_MS;
+const PATIENCE_MS = 180_000;
+type HoldStep = 'hold' | 'release';
 const SILENT = 'it does not answer, and must be put into maintenance if it is off';
 
 /** Stops a site on all app servers for its restore, and serves it again. The caller holds the lock `hosting`. */
@@ -90,9 +90,9 @@ export class SiteHolds {
       return obstacle === null ? [] : `${name}: ${obstacle.replace(/\.$/, '')}`;
     });
     if (behind.length === 0) return { result: {}, warnings: step === 'hold' ? describeSilent(servers) : [] };
-    if (this.clock.now().getTime() - Date.parse(begunAt) < PATIENCE_MS[step]) return null;
-    if (step === 'hold') return { error: `The site could not be stopped on ${behind.join('; and on ')}.` };
-    return { result: {}, warnings: behind.map((reason) => `The site is not served again yet on ${reason}.`) };
+    if (this.clock.now().getTime() - Date.parse(begunAt) < PATIENCE_MS) return null;
+    const problem = step === 'hold' ? 'could not be stopped' : 'is not served again yet';
+    return { error: `The site ${problem} on ${behind.join('; and on ')}.` };
   }
 }
 

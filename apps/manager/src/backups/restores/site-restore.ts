@@ -65,6 +65,8 @@ export interface RestoreProgress {
   readonly isCommitted?: boolean | undefined;
   /** Why the restore fails. */
   readonly error?: string | undefined;
+  /** Names the nodes that have not served the site again in time. The restore goes on, and fails at its end. */
+  readonly unserved?: string | undefined;
   readonly notes: readonly string[];
   readonly warnings: readonly string[];
   /** `error` and `warnings` without the names of nodes and the causes that only operators understand. */
