@@ -6,6 +6,7 @@ import { DnsWatch } from '../../../apps/manager/src/dns/dns-watch.js';
 import { ObservationStore } from '../../../apps/manager/src/fleet/observations/observation-store.js';
 import { StatusWatch } from '../../../apps/manager/src/fleet/observations/watch/status-watch.js';
 import { MailServiceWatch } from '../../../apps/manager/src/mail/status/mail-service-watch.js';
+import { AffectedSites } from '../../../apps/manager/src/monitoring/alarms/affected-sites.js';
 import { AlarmNotifier } from '../../../apps/manager/src/monitoring/notification/notifier.js';
 import { StorageWatch } from '../../../apps/manager/src/storage/watch/storage-watch.js';
 import { requireAccepted } from '../harness/hosting-provider.js';
@@ -25,7 +26,7 @@ interface Loop {
 const PAIRS = 4;
 /** How often the views are read before a contradiction counts. */
 const ROUNDS = 3;
-const WATCHES = [StatusWatch, StorageWatch, DatabaseWatch, MailServiceWatch, DnsWatch, AlarmNotifier];
+const WATCHES = [StatusWatch, StorageWatch, DatabaseWatch, MailServiceWatch, DnsWatch, AffectedSites, AlarmNotifier];
 const seed = fc.readConfigureGlobal().seed!;
 const shuffled = await shuffle(FAULTS, seed);
 const pairs = Array.from({ length: PAIRS }, (_, at) => combineFaults(shuffled.slice(2 * at, 2 * at + 2)));

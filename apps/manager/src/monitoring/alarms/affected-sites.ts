@@ -1,6 +1,10 @@
 import { Injectable } from '@nestjs/common';
 import { shownDomain } from '#libs/sites';
 import { Reports } from '../../fleet/node-reports/reports.js';
+import { BackgroundLoop } from '../../platform/common/background-loop.js';
+import { Clock } from '../../platform/config/clock.js';
+import { rowsOf } from '../../platform/database/rows-of.js';
+import { Transactor } from '../../platform/database/transactor.js';
 import type { AffectedSitesView } from '../../records/alarms/alarm.dto.js';
 import type { AlarmCode } from '../../records/alarms/alarm.js';
 import { type JudgedSite, SiteAvailabilities } from '../../sites/core/site-availabilities.js';
@@ -15,25 +19,62 @@ const CODES: ReadonlySet<string> = new Set<AlarmCode>([
   'role-unserved',
 ]);
 const NAMED_SITES = 10;
+const ROUND_MS = 2000;
+const ROUND_VALID_MS = 5 * ROUND_MS;
+const RAISED = `SELECT id, code, subject_id AS "subjectId", cleared_at AS "clearedAt" FROM alarm
+  WHERE cleared_at IS NULL AND code = ANY($1)`;
 
 interface KnownAlarm {
+  readonly id: string;
   readonly code: string;
   readonly subjectId: string;
   readonly clearedAt: Date | null;
 }
 
+type SiteFinder = (alarm: KnownAlarm) => AffectedSitesView | null;
+
+interface Round {
+  readonly atMs: number;
+  readonly alarmIds: ReadonlySet<string>;
+  readonly find: SiteFinder;
+}
+
 const mayAffectSites = ({ code, clearedAt }: KnownAlarm): boolean => clearedAt === null && CODES.has(code);
 
-/** Finds the sites that do not work because of an alarm's subject, as the dashboard judges them at this moment. */
+/**
+ * Finds the sites that do not work because of an alarm's subject, as the dashboard judges them. Every open panel polls
+ * the alarms, so while such an alarm is raised, the sites are judged once per round for all of them.
+ */
 @Injectable()
-export class AffectedSites {
+export class AffectedSites extends BackgroundLoop {
+  private lastRound: Round | null = null;
+
   constructor(
     private readonly sites: SiteAvailabilities,
     private readonly reports: Reports,
-  ) {}
+    private readonly transactor: Transactor,
+    private readonly clock: Clock,
+  ) {
+    super(ROUND_MS, ROUND_MS, 'The sites that alarms affect could not be found');
+  }
 
-  /** Returns a function that answers for any of these alarms without a further query. */
-  async prepare(alarms: readonly KnownAlarm[]): Promise<(alarm: KnownAlarm) => AffectedSitesView | null> {
+  async work(): Promise<void> {
+    const alarms = await rowsOf<KnownAlarm>(this.transactor.reader, RAISED, [[...CODES]]);
+    const [atMs, alarmIds] = [this.clock.now().getTime(), new Set(alarms.map(({ id }) => id))];
+    this.lastRound = { atMs, alarmIds, find: await this.prepare(alarms) };
+    if (alarms.length === 0) this.sleepUntilChanged(['alarm']);
+  }
+
+  /** Like `prepare`, but answers from the last round if that is recent and knew all of these alarms. */
+  async prepareRecent(alarms: readonly KnownAlarm[]): Promise<SiteFinder> {
+    const round = this.lastRound;
+    const isRecent = round !== null && Math.abs(this.clock.now().getTime() - round.atMs) < ROUND_VALID_MS;
+    const isUsable = isRecent && alarms.filter(mayAffectSites).every(({ id }) => round.alarmIds.has(id));
+    return isUsable ? round.find : this.prepare(alarms);
+  }
+
+  /** Judges the sites now, and returns a function that answers for any of these alarms without a further query. */
+  async prepare(alarms: readonly KnownAlarm[]): Promise<SiteFinder> {
     const sites = alarms.some(mayAffectSites) ? await this.sites.readAll(await this.reports.readAll()) : [];
     const blames = sites.flatMap((site) => site.culpritIds.map((id) => ({ id, site })));
     const byCulprit = Map.groupBy(blames, ({ id }) => id);

@@ -74,7 +74,7 @@ export class AlarmsController {
 
   private async prepareViews(alarms: readonly Alarm[]): Promise<(alarm: Alarm) => AlarmView> {
     const withSubjectId = (alarm: Alarm) => ({ ...alarm, subjectId: alarm.subject.id });
-    const findSites = await this.affected.prepare(alarms.map(withSubjectId));
+    const findSites = await this.affected.prepareRecent(alarms.map(withSubjectId));
     return (alarm) => toAlarmView(alarm, findSites(withSubjectId(alarm)));
   }
 }
