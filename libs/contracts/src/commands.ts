@@ -347,6 +347,8 @@ export const applyResult = z.object({ pending: z.array(z.string().max(500)).max(
 /** The part of the result of `machine-state.apply` that names all of the node's failures, whatever has caused them. */
 export const applyFailures = z.object({
   failures: z.array(z.object({ subject: z.string(), isPending: z.boolean().optional() })),
+  /** The subject of the failure that made this command fail. */
+  failedSubject: z.string().optional(),
 });
 
 /** The result of `database.guard-import`. An agent of release 0.4 sends none. */

@@ -34,7 +34,7 @@ describe('a change that a node has failed to apply', () => {
   const failed = {
     outcome: 'failed',
     error: { code: 'apply-failed', message: 'shop: nginx refused it.' },
-    result: { failures },
+    result: { failures, failedSubject: 'shop' },
   } as const;
   const answerWith = (respond: PlayedAgent['respond']): void => {
     last.respond = respond;

@@ -40,6 +40,12 @@ describe(applyDocument.name, () => {
     expect(await startApplying(documentOf(1), { warnings: [broken] }).answerAfter(0)).toEqual([broken.message]);
   });
 
+  it('names the failure that made it fail', async () => {
+    const failures = [{ subject: 'dns', message: 'Knot refused a zone.' }];
+    const { answer } = startApplying(documentOf(1), { failures });
+    await expect(answer).rejects.toMatchObject({ result: { failures, failedSubject: 'dns' } });
+  });
+
   it('neither delays nor warns a change of other settings', async () => {
     expect(await startApplying(withDns(1), { warnings: [broken, starting] }).answerAfter(0)).toEqual([]);
   });

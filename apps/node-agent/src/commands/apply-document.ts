@@ -33,9 +33,9 @@ export async function applyDocument(
     const { appliedRevision, failures, steps } = await reconciler.wake();
     const result = { revision: document.revision, appliedRevision, steps, failures, listHashes: document.listHashes };
     const failure = failures.find((one) => one.isPending !== true && isInTheWay(one));
-    if (failure !== undefined)
-      throw new CommandFailed('apply-failed', `${failure.subject}: ${failure.message}`, result);
-    return result;
+    if (failure === undefined) return result;
+    const { subject, message } = failure;
+    throw new CommandFailed('apply-failed', `${subject}: ${message}`, { ...result, failedSubject: subject });
   };
 
   let result = await reconcile();

@@ -73,6 +73,7 @@ export function isResent({ outcome, error }: Pick<CommandOutcome, 'outcome' | 'e
  * same if it changes something else.
  */
 export function isStillFailing(older: CommandOutcome, newer: CommandOutcome): boolean {
+  const { failedSubject } = applyFailures.safeParse(older.result).data ?? {};
   const { failures = [] } = applyFailures.safeParse(newer.result).data ?? {};
-  return failures.some(({ subject, isPending }) => !isPending && older.error?.message.startsWith(`${subject}: `));
+  return failures.some(({ subject, isPending }) => !isPending && subject === failedSubject);
 }
