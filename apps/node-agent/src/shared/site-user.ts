@@ -37,6 +37,10 @@ export async function statAsSite(
   return printed === '' ? null : { isDirectory: printed.endsWith(' directory\n'), mode: Number.parseInt(printed, 8) };
 }
 
+/** False while the site's store is not mounted or does not answer. The slash makes `stat` follow the link to the store. */
+export const canReadHome = async (uid: number, home: string): Promise<boolean> =>
+  (await statAsSite(asSiteUser(uid), `${home}/`).catch(() => null)) !== null;
+
 const REPLACE_SCRIPT = embedFile(import.meta.url, './replace-pages.pl');
 
 /**

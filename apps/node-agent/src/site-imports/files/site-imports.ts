@@ -11,7 +11,7 @@ import { keptAt } from '#libs/storage';
 import type { Clock } from '../../shared/clock.js';
 import { CommandInterrupted, CommandRefused } from '../../shared/command-errors.js';
 import { oneLine } from '../../shared/one-line.js';
-import { asSiteUser, statAsSite } from '../../shared/site-user.js';
+import { asSiteUser, canReadHome } from '../../shared/site-user.js';
 import { until } from '../../shared/until.js';
 import type { LeftOut } from './contents.js';
 import { findFormerPaths } from './former-paths.js';
@@ -134,8 +134,7 @@ export class SiteImports {
   async waitUntilReadable(wanted: Pick<WantedImport, 'site' | 'store'>): Promise<SitePlace> {
     const find = async (): Promise<SitePlace | null> => {
       const place = this.findSiteDirectory(wanted);
-      const home = place && (await statAsSite(asSiteUser(place.uid), `${place.www}/${wanted.site}/`).catch(() => null));
-      return home && place;
+      return place !== null && (await canReadHome(place.uid, `${place.www}/${wanted.site}`)) ? place : null;
     };
     await until(async () => (await find()) !== null, STORE_SECONDS, this.options.clock, 1000);
     const place = await find();
