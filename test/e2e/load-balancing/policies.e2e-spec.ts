@@ -234,4 +234,38 @@ describe('secrets of checks', () => {
     await admin.patch(path, { spec: { health: { checks: [{ ...rest, password: '' }] } } });
     expect(await stored()).toBeNull();
   });
+
+  const CHECK = { kind: 'imap', port: 143, username: 'probe' };
+  const healthWith = (password: string | null) => ({ checks: [{ ...CHECK, password }] });
+  const readSecret = async (table: string, id: string, health = 'health'): Promise<string | undefined> => {
+    const sql = `SELECT ${health}->'checks'->0->>'password' AS password FROM ${table} WHERE id = $1`;
+    return (await database.rows<{ password: string }>(sql, [id]))[0]?.password;
+  };
+
+  it('come from the new policy when a service changes the check that it would inherit from it', async () => {
+    const add = async (name: string) =>
+      idOf(await admin.post('/policies', { name, spec: { health: healthWith(`the secret of ${name}`) } }));
+    const [, policyId] = [await add('former'), await add('next')];
+    const id = idOf(await admin.post('/virtual-services', service('moved', 96, { policy: 'former' })));
+    idOf(await admin.patch(`/virtual-services/${id}`, { spec: { policy: 'next', health: healthWith(null) } }));
+    expect(await readSecret('policy', policyId)).toMatch(/^sealed:/);
+    expect(await readSecret('virtual_service', id)).toBe(await readSecret('policy', policyId));
+  });
+
+  it('stay with a sorry server that gets another address', async () => {
+    const sorry = {
+      address: '10.77.0.90',
+      port: 97,
+      forwardingMethod: 'direct-routing',
+      health: healthWith('a sorry secret'),
+    };
+    const id = idOf(await admin.post('/virtual-services', service('sorry', 97, { pool: { sorryServers: [sorry] } })));
+    const read = () => readSecret('virtual_service', id, `pool->'sorryServers'->0->'health'`);
+    const sealed = await read();
+    expect(sealed).toMatch(/^sealed:/);
+    const { pool } = (await specOf(id)) as { pool: { sorryServers: object[] } };
+    const sorryServers = [{ ...pool.sorryServers[0], address: '10.77.0.91' }];
+    idOf(await admin.patch(`/virtual-services/${id}`, { spec: { pool: { sorryServers } } }));
+    expect(await read()).toBe(sealed);
+  });
 });

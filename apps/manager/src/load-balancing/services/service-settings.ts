@@ -32,6 +32,8 @@ import {
 import { VirtualServiceEntity } from './virtual-service.entity.js';
 import { findNodeAddressFaults } from './node-address-rules.js';
 
+type Checked = Pick<ServiceDraft, 'health' | 'pool'>;
+
 /** Computes the effective settings of a service from its own settings and its policy. */
 @Injectable()
 export class ServiceSettings {
@@ -65,6 +67,7 @@ export class ServiceSettings {
 
   /** Applies the settings of a patch to the row. */
   async applySpec(tx: EntityManager, service: VirtualServiceEntity, spec: VirtualServiceSpecPatch): Promise<void> {
+    const formerlyOwn = ownOf(service);
     if (spec.policy !== undefined) {
       const policy = spec.policy === null ? null : await this.policies.named(tx, spec.policy, '/spec/policy');
       const isOther = (policy?.id ?? null) !== service.policyId;
@@ -72,7 +75,7 @@ export class ServiceSettings {
       if (isOther) service.overrides = [];
     }
     const policy = await this.policies.followed(tx, service.policyId);
-    const written = await this.written(spec, service, service);
+    const written = await this.written(spec, joinChecks(settledBy(policy, formerlyOwn, service), service), service);
     const kept = ownOf(service, spec.overrides ?? service.overrides);
     // Changing the scheduler clears its flags.
     const flags = (spec.scheduler ?? service.scheduler) === service.scheduler ? {} : { schedulerFlags: [] };
@@ -117,7 +120,7 @@ export class ServiceSettings {
 
   private async written(
     spec: VirtualServiceSettings,
-    stored: VirtualServiceEntity | null,
+    stored: Checked | null,
     { family }: Pick<ServiceDraft, 'family'>,
   ): Promise<OwnSettings> {
     const { scheduler, schedulerFlags, persistence, health, pool } = spec;
@@ -144,6 +147,17 @@ export class ServiceSettings {
     );
     if (faults.length > 0) throw invalidInput(faults);
   }
+}
+
+/**
+ * Lists the checks from which an omitted secret is taken. Those that the service would have without the patch come first,
+ * because a form shows the checks of a newly chosen policy.
+ */
+function joinChecks(next: Checked, present: Checked): Checked {
+  return {
+    health: { ...next.health, checks: [...next.health.checks, ...present.health.checks] },
+    pool: { ...next.pool, sorryServers: [...next.pool.sorryServers, ...present.pool.sorryServers] },
+  };
 }
 
 /** Drops values that differ only in key order, so that the row keeps its objects and counts as unchanged. */

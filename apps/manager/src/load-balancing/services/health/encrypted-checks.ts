@@ -49,7 +49,10 @@ export class EncryptedChecks {
     return health;
   }
 
-  /** Like `health`, for a pool. A sorry server with the same address and port keeps its id. */
+  /**
+   * Like `health`, for a pool. A sorry server with the same address and port keeps its id. One that is sent with its id
+   * keeps its secrets at any address.
+   */
   async pool(written: WrittenPool, stored: PoolPolicy | null, at: string): Promise<PoolPolicy> {
     const sorryServers = [];
     for (const [index, server] of (written.sorryServers ?? []).entries()) {
@@ -57,7 +60,8 @@ export class EncryptedChecks {
       const before = stored?.sorryServers.find((other) => other.address === address && other.port === server.port);
       const { health: own = null } = server;
       const where = `${at}/sorryServers/${index}/health`;
-      const health = own === null ? null : await this.health(own, before?.health ?? null, where);
+      const former = stored?.sorryServers.find(({ id }) => id === server.id) ?? before;
+      const health = own === null ? null : await this.health(own, former?.health ?? null, where);
       const { weight = 1, port, forwardingMethod } = server;
       const id = before?.id ?? newId(this.clock.now());
       sorryServers.push({ id, address, port, forwardingMethod, weight, health });
