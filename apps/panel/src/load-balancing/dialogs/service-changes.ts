@@ -29,6 +29,25 @@ export function toInheritableDraft(spec: Spec): InheritableDraft {
   };
 }
 
+function buildDefaultHealth({ protocol, port, ports }: Spec): Health {
+  const hasTcpPort = ports?.some((range) => range.startsWith('tcp/')) ?? (protocol === 'tcp' && port !== 0);
+  return { checks: hasTcpPort ? [{ kind: 'tcp' }] : [] };
+}
+
+/** Returns the health check and the pool rules that the service would have after saving. `policy` is the chosen one. */
+export function findShownSettings(
+  draft: InheritableDraft,
+  spec: Spec,
+  policy: Pick<Schemas['PolicyView'], 'spec'> | undefined,
+): { health: Health; pool: Pool } {
+  const isAsSaved = (setting: Setting): boolean =>
+    policy === undefined || (draft.policy === spec.policy && !spec.overrides.includes(setting));
+  return {
+    health: draft.health ?? policy?.spec.health ?? (isAsSaved('health') ? spec.health : buildDefaultHealth(spec)),
+    pool: draft.pool ?? policy?.spec.pool ?? (isAsSaved('pool') ? spec.pool : {}),
+  };
+}
+
 /** Builds a patch that names only what the user has changed. */
 export function buildInheritableChanges(draft: InheritableDraft, spec: Spec): Schemas['VirtualServiceSpecPatch'] {
   const opened = toInheritableDraft(spec);

@@ -14,7 +14,12 @@ import { findPolicy } from '../inheritance.js';
 import { PoolForm } from '../checks/pool-form.js';
 import { type Service, usePolicies, useNodes } from '../queries.js';
 import { splitList, parsePorts, formatPorts } from '../ports.js';
-import { buildInheritableChanges, type InheritableDraft, toInheritableDraft } from './service-changes.js';
+import {
+  buildInheritableChanges,
+  findShownSettings,
+  type InheritableDraft,
+  toInheritableDraft,
+} from './service-changes.js';
 import { ServiceScheduling } from './service-scheduling.js';
 
 const t = texts.service;
@@ -45,9 +50,7 @@ export function EditService({ service: opened, onClose }: ServiceDialogProps): R
   const change = (changed: Partial<InheritableDraft>): void => setDraft({ ...draft, ...changed });
   const policies = usePolicies().data?.items ?? [];
   const policy = findPolicy(policies, draft.policy);
-  // An inherited setting shows the value of the policy that is selected now.
-  const health = draft.health ?? policy?.spec.health ?? spec.health;
-  const pool = draft.pool ?? policy?.spec.pool ?? spec.pool;
+  const { health, pool } = findShownSettings(draft, spec, policy);
   const { wrong } = parsePorts(ports);
   const hasOtherAddresses = addresses !== (spec.addresses ?? []).join(', ');
   const edit = (revision: number): Edit => {
