@@ -39,6 +39,15 @@ it("adds a node's own address", async () => {
   await page.getByRole('row', { name: /10\.77\.0\.11.*Node address.*node-1/ }).waitFor();
 });
 
+it('offers to give that address to another node, but not to turn it into a virtual IP', async () => {
+  const dialog = page.getByRole('dialog');
+  await page.getByRole('button', { name: 'Edit 10.77.0.11' }).click();
+  const owners = dialog.getByLabel('Owner').getByRole('option');
+  await expect.poll(() => owners.allTextContents()).toEqual(['node-1', 'node-2', 'node-3']);
+  await expectFit(page, 'node-address-edit');
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+});
+
 it("shows a node's PHP extensions, and the usual ones that it lacks", async () => {
   await page.goto(`/panel/nodes/${nodes[0].machine.id}`);
   await page.getByText('apt install php8.4-gd php8.4-intl').scrollIntoViewIfNeeded();

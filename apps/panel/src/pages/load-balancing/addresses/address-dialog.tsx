@@ -19,8 +19,8 @@ interface NodeChoiceProps {
   readonly label: string;
   readonly help?: string;
   readonly pointer: string;
-  /** The label of the empty choice. */
-  readonly none: string;
+  /** The label of the empty choice, or null if there is none. */
+  readonly none: string | null;
   readonly nodes: readonly Schemas['NodeView'][];
   readonly value: string;
   readonly onChange: (id: string) => void;
@@ -31,7 +31,7 @@ function NodeChoice({ none, nodes, value, onChange, ...field }: NodeChoiceProps)
     <Field {...field}>
       {({ id }) => (
         <FormSelect id={id} value={value} onChange={(_event, chosen) => onChange(chosen)}>
-          <FormSelectOption value="" label={none} />
+          {none !== null && <FormSelectOption value="" label={none} />}
           {nodes.map((node) => (
             <FormSelectOption key={node.id} value={node.id} label={node.name} />
           ))}
@@ -113,12 +113,12 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
         onChange={setPrefix}
         pointer="/spec/prefixLength"
       />
-      {present === null && (
+      {present?.spec.nodeId !== null && (
         <NodeChoice
           label={t.node}
           help={t.nodeHelp}
           pointer="/spec/nodeId"
-          none={t.noNode}
+          none={present === null ? t.noNode : null}
           nodes={data?.items ?? []}
           value={nodeId}
           onChange={setNodeId}
