@@ -23,6 +23,11 @@ describe('the default form', () => {
     expect(specOf(kind, draftOf(kind, { ...spec, password: null }))).toEqual(spec);
   });
 
+  it('lets the manager choose an emptied automatic value only for a new object', () => {
+    const automatic = { fields: { quota: { ...kind.fields.quota, automatic: 'A share.' } } };
+    expect([specOf(automatic, { quota: '' }, true), specOf(automatic, { quota: '' })]).toEqual([{}, { quota: 5 }]);
+  });
+
   it('uses the default for an emptied input, and keeps the spaces of a secret', () => {
     const draft = { ...draftOf(kind, null), home: ' www ', quota: '', password: ' a secret ' };
     expect(specOf(kind, draft)).toEqual({ home: 'www', quota: 5, stores: [], password: ' a secret ', enabled: true });

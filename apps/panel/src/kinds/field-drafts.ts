@@ -24,15 +24,18 @@ export function draftOf(kind: Pick<Kind, 'fields'>, spec: object | null): Draft 
   );
 }
 
-/** The spec to send. An emptied input stands for the field's default, or is sent empty so that the API objects to it. */
-export function specOf(kind: Pick<Kind, 'fields'>, draft: Draft): Record<string, unknown> {
-  const values = fieldsOf(kind).map(([name, field]) => [name, valueOf(field, draft[name] ?? '')] as const);
+/**
+ * The spec to send. An emptied input stands for the field's default, or is sent empty so that the API objects to it.
+ * For a new object, the manager chooses the automatic values.
+ */
+export function specOf(kind: Pick<Kind, 'fields'>, draft: Draft, isNew = false): Record<string, unknown> {
+  const values = fieldsOf(kind).map(([name, field]) => [name, valueOf(field, draft[name] ?? '', isNew)] as const);
   return Object.fromEntries(values.filter(([, value]) => value !== undefined));
 }
 
-function valueOf(field: Field, text: string): unknown {
+function valueOf(field: Field, text: string, isNew: boolean): unknown {
   if (field.type === 'secret') return text === '' ? undefined : text;
-  if (text.trim() === '' && isAutomatic(field)) return undefined;
+  if (text.trim() === '' && isNew && isAutomatic(field)) return undefined;
   if (text.trim() === '') return 'nullMeans' in field ? null : (defaultOf(field) ?? '');
   if (field.type === 'boolean') return text === 'true';
   if (field.type === 'integer') return Number(text);

@@ -155,7 +155,10 @@ export function FieldsForm({
     <KindForm
       {...form}
       words={{ ...t.of(kind), name: t.name }}
-      spec={{ ...specOf(kind, draft), ...Object.fromEntries(generated.map(({ name, secret }) => [name, secret])) }}
+      spec={{
+        ...specOf(kind, draft, present === null),
+        ...Object.fromEntries(generated.map(({ name, secret }) => [name, secret])),
+      }}
       {...(nameWords && { suggestedName: present?.name ?? suggestName(nameWords, kind.noun, taken) })}
       onSaved={() => setSaved(true)}
       onClose={() => setClosed(true)}

@@ -81,8 +81,9 @@ export function findOwnAlias(
 
 function buildHealth({ health, warmUpSeconds }: IdentityDraft): Pick<Schemas['IdentityInput'], 'health'> {
   if (health.checks.length === 0) return {};
+  const { warmUpMs: _saved, ...settings } = health;
   const warmUp = warmUpSeconds === '' ? {} : { warmUpMs: Math.round(Number(warmUpSeconds) * 1000) };
-  return { health: { ...health, ...warmUp } };
+  return { health: { ...settings, ...warmUp } };
 }
 
 /**
