@@ -5,7 +5,7 @@ import { faultAt, FaultsContext } from '../../ui/dialogs/faults.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { ValueFields } from '../../ui/dialogs/value-fields.js';
 import { Folded } from '../../ui/folded.js';
-import { listOptionInputs, REQUIRED_INPUTS } from './check-inputs.js';
+import { type CheckKind, listOptionInputs, REQUIRED_INPUTS } from './check-inputs.js';
 import {
   CHECK_KINDS,
   KIND_FIELDS,
@@ -13,7 +13,6 @@ import {
   type CheckField,
   readOptions,
   type Check,
-  type CheckKind,
   buildCheck,
 } from './checks.js';
 
@@ -22,9 +21,11 @@ const SECURITIES = ['none', 'implicit', 'starttls'] as const;
 
 /** What differs between the things that a health check can be applied to. */
 export interface CheckSubject {
-  /** The JSON pointer of its health settings.  */
+  /** The JSON pointer of its health settings. */
   readonly pointer: string;
   readonly kinds: readonly CheckKind[];
+  /** The options that the API refuses for it. */
+  readonly refusedOptions?: readonly string[];
   /** The label of the choice to have no check. */
   readonly none: string;
   readonly help: Readonly<Record<'none' | 'rise' | 'fall' | 'port', string>>;
@@ -53,7 +54,10 @@ export function CheckForm({ draft, onChange, subject = REAL_SERVERS, place = 0 }
   const { kind } = draft;
   const [options, check] = [readOptions(draft), buildCheck(draft)];
   const usesTls = kind === 'https' || (check !== null && 'security' in check && (check.security ?? 'none') !== 'none');
-  const optionInputs = kind === 'none' ? {} : listOptionInputs(kind, usesTls);
+  const allOptions = kind === 'none' ? [] : Object.entries(listOptionInputs(kind, usesTls));
+  const optionInputs = Object.fromEntries(
+    allOptions.filter(([name]) => subject.refusedOptions?.includes(name) !== true),
+  );
   const faults = useContext(FaultsContext);
   const bindOptions = {
     pointer,

@@ -1,7 +1,9 @@
+import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
-import { toOptions, type ValueInput, type ValueInputs } from '../../ui/dialogs/value-fields.js';
+import type { ValueInput, ValueInputs } from '../../ui/dialogs/value-fields.js';
 import { HEADERS, LINES, STATUS_RANGES } from './check-notations.js';
-import type { CheckKind } from './checks.js';
+
+export type CheckKind = Schemas['HealthCheckSpec']['kind'];
 
 const t = texts.rareSettings.check;
 
@@ -73,11 +75,11 @@ const KIND_OPTIONS: Readonly<Record<CheckKind, ValueInputs>> = {
     role: {
       ...t.role,
       type: 'choice',
-      options: [[null, t.anyRole], ...toOptions({ master: 'master', slave: 'slave' })],
+      options: [[null, t.anyRole], ...Object.entries({ master: 'master', slave: 'slave' })],
     },
     security: security('implicit'),
   },
-  radius: { accept: { ...t.accept, type: 'choice', options: toOptions(t.accepts) } },
+  radius: { accept: { ...t.accept, type: 'choice', options: Object.entries(t.accepts) } },
   sip: { transport, uri: text(t.uri), statuses: statuses('200-299') },
   smpp: { systemType: text(t.systemType), security: security('implicit') },
   program: { user: text(t.user, 'nobody') },
@@ -99,8 +101,14 @@ const COMMON: ValueInputs = {
   name: text(t.name, 'check'),
   jitterPercent: { ...t.jitterPercent, type: 'number', min: 0, max: 50, usual: 10 },
   sourceAddress: text(t.sourceAddress),
-  path: { ...t.path, type: 'choice', options: toOptions(t.paths) },
+  path: { ...t.path, type: 'choice', options: Object.entries(t.paths) },
 };
+
+/** The names of the options that mean the same in both kinds. */
+export const listSharedOptions = (one: CheckKind, other: CheckKind): string[] => [
+  ...Object.keys(KIND_OPTIONS[one]).filter((name) => KIND_OPTIONS[one][name] === KIND_OPTIONS[other][name]),
+  ...Object.keys(COMMON),
+];
 
 /** The inputs of a check that few users need. */
 export const listOptionInputs = (kind: CheckKind, usesTls: boolean): ValueInputs => ({

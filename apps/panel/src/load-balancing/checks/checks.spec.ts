@@ -32,9 +32,28 @@ describe('buildCheck', () => {
     expect(buildCheck({ ...draft, kind: 'icmp' })).toHaveProperty('name', 'front');
     expect(buildCheck({ ...draft, fields: {} })).toHaveProperty('target', undefined);
   });
+
+  it('keeps the options that another kind has too, so that an inverted check stays inverted', () => {
+    const options = { inverse: true, method: 'POST' as const, statuses: [{ from: 401, to: 401 }] };
+    const draft = toCheckDraft({ kind: 'https', expect: 'error', tls: { verify: true }, ...options });
+    expect(buildCheck({ ...draft, kind: 'http' })).toMatchObject({ expect: 'error', ...options });
+    expect(buildCheck({ ...draft, kind: 'http' })).not.toHaveProperty('tls');
+    expect(buildCheck({ ...draft, kind: 'tcp' })).toMatchObject({ expect: 'error', inverse: true });
+    expect(buildCheck({ ...draft, kind: 'sip' })).not.toHaveProperty('statuses');
+  });
 });
 
 describe('toCheckDraft', () => {
+  it.each([
+    [{ requireReply: false }, null],
+    [{ requireReply: true, send: 'ping' }, null],
+    [{ requireReply: false, send: 'ping' }, false],
+    [{ requireReply: true }, true],
+  ])('lets the manager decide whether UDP needs a reply, unless %o differs from its choice', (stored, sent) => {
+    const draft = toCheckDraft({ kind: 'udp', send: '', expect: null, ...stored });
+    expect(buildCheck({ ...draft, fields: { expect: 'pong' } })).toHaveProperty('requireReply', sent);
+  });
+
   it('shows line breaks as escapes, which become line breaks again', () => {
     const draft = toCheckDraft({ kind: 'tcp', send: 'GET a\\n\r\n' });
     expect(draft.fields.send).toBe(String.raw`GET a\\n\r\n`);

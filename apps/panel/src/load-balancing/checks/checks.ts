@@ -1,8 +1,8 @@
 import type { Schemas } from '#libs/api-client/browser';
+import { type CheckKind, listSharedOptions } from './check-inputs.js';
 import { ESCAPED } from './check-notations.js';
 
 export type Check = Schemas['HealthCheckSpec'];
-export type CheckKind = Check['kind'];
 
 export const CHECK_KINDS = [
   'tcp', 'http', 'https', 'icmp', 'udp', 'dns', 'smtp', 'imap', 'pop3', 'ftp', 'ldap', 'mysql', 'postgresql', 'redis', 'sip',
@@ -78,15 +78,23 @@ export function toCheckDraft(check: Check): CheckDraft {
     rise: String(check.rise ?? NO_CHECK.rise),
     fall: String(check.fall ?? NO_CHECK.fall),
     fields,
-    base: check,
+    base: withAutomaticReply(check),
   };
 }
 
-/** The values besides the main fields. A check that gets another kind keeps those that all kinds have. */
+/** The manager stores what it has chosen for `requireReply`. That choice must follow a later change of the texts. */
+function withAutomaticReply(check: Check): Check {
+  if (check.kind !== 'udp') return check;
+  const automatic = (check.send ?? '') !== '' || typeof check.expect === 'string';
+  return check.requireReply === automatic ? { ...check, requireReply: null } : check;
+}
+
+/** The values besides the main fields. A check that gets another kind keeps those that both kinds have. */
 export function readOptions({ kind, base }: CheckDraft): Readonly<Record<string, unknown>> {
-  if (base === null) return {};
-  const { name, jitterPercent, sourceAddress, path } = base;
-  return base.kind === kind ? base : { name, jitterPercent, sourceAddress, path };
+  if (base === null || kind === 'none') return {};
+  if (base.kind === kind) return base;
+  const shared = listSharedOptions(base.kind, kind);
+  return Object.fromEntries(Object.entries(base).filter(([name]) => shared.includes(name)));
 }
 
 /** Converts form state to a check, or to null for "no check". */

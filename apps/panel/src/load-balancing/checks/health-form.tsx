@@ -4,7 +4,7 @@ import type { Schemas } from '#libs/api-client/browser';
 import { isSame } from '../../changes/differences.js';
 import { texts } from '../../texts/index.js';
 import { useFault } from '../../ui/dialogs/faults.js';
-import { IN_SECONDS, toOptions, ValueFields, type ValueInputs } from '../../ui/dialogs/value-fields.js';
+import { IN_SECONDS, ValueFields, type ValueInputs } from '../../ui/dialogs/value-fields.js';
 import { Folded } from '../../ui/folded.js';
 import { CheckForm, type CheckSubject, REAL_SERVERS } from './check-form.js';
 import { buildCheck, type Check, type CheckDraft, NO_CHECK, toCheckDraft } from './checks.js';
@@ -15,13 +15,13 @@ const { check: checkWords, health: t } = texts.rareSettings;
 const MOST_CHECKS = 8;
 
 export const COMBINE_INPUT: ValueInputs = {
-  combine: { ...t.combine, type: 'choice', options: toOptions(t.combinations) },
+  combine: { ...t.combine, type: 'choice', options: Object.entries(t.combinations) },
 };
 
 const FAILURE_INPUTS: ValueInputs = {
   ...COMBINE_INPUT,
-  onFailure: { ...t.onFailure, type: 'choice', options: toOptions(t.failures) },
-  initialState: { ...t.initialState, type: 'choice', options: toOptions(t.initialStates) },
+  onFailure: { ...t.onFailure, type: 'choice', options: Object.entries(t.failures) },
+  initialState: { ...t.initialState, type: 'choice', options: Object.entries(t.initialStates) },
   warmUpMs: { ...t.warmUpMs, type: 'number', min: 0, max: 600, usual: 0, notation: IN_SECONDS },
   passive: {
     ...t.passive,

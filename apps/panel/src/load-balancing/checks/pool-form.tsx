@@ -2,7 +2,7 @@ import { Button, Checkbox } from '@patternfly/react-core';
 import { useId, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { texts } from '../../texts/index.js';
-import { toOptions, ValueFields, type ValueInputs } from '../../ui/dialogs/value-fields.js';
+import { ValueFields, type ValueInputs } from '../../ui/dialogs/value-fields.js';
 import { HealthForm } from './health-form.js';
 
 export type Pool = Schemas['PoolPolicySpec'];
@@ -54,7 +54,7 @@ const RULE_INPUTS: ValueInputs = {
 const SORRY_INPUTS: ValueInputs = {
   address: { label: texts.servers.address, type: 'text' },
   port: { label: texts.servers.port, type: 'number', min: 0, max: 65_535 },
-  forwardingMethod: { label: texts.servers.method, type: 'choice', options: toOptions(texts.servers.methods) },
+  forwardingMethod: { label: texts.servers.method, type: 'choice', options: Object.entries(texts.servers.methods) },
   weight: { label: texts.servers.weight, type: 'number', min: 1, usual: 1 },
 };
 

@@ -6,7 +6,7 @@ import { texts } from '../../texts/index.js';
 import { Field, TextField } from '../../ui/dialogs/field.js';
 import { MoreSettings } from '../../ui/dialogs/more-settings.js';
 import { useTags } from '../../ui/dialogs/use-tags.js';
-import { toOptions, ValueFields, type ValueInputs } from '../../ui/dialogs/value-fields.js';
+import { ValueFields, type ValueInputs } from '../../ui/dialogs/value-fields.js';
 import { DeleteDialog } from '../dialogs/delete-dialog.js';
 import { EditDialog } from '../../changes/edit-dialog.js';
 import type { Edit } from '../../changes/edits.js';
@@ -19,18 +19,18 @@ type Method = Schemas['ForwardingMethod'];
 const rare = texts.rareSettings.server;
 
 const TUNNEL_INPUTS: ValueInputs = {
-  type: { ...rare.type, type: 'choice', options: toOptions({ ipip: 'IP in IP', gue: 'GUE', gre: 'GRE' }) },
+  type: { ...rare.type, type: 'choice', options: Object.entries({ ipip: 'IP in IP', gue: 'GUE', gre: 'GRE' }) },
   port: { ...rare.port, type: 'number', min: 0, max: 65_535, usual: 0 },
-  checksum: { ...rare.checksum, type: 'choice', options: toOptions(rare.checksums) },
+  checksum: { ...rare.checksum, type: 'choice', options: Object.entries(rare.checksums) },
 };
 
 const RARE_INPUTS: ValueInputs = {
   checkPath: {
     ...rare.checkPath,
     type: 'choice',
-    options: [[null, rare.eachCheck], ...toOptions(texts.rareSettings.check.paths)],
+    options: [[null, rare.eachCheck], ...Object.entries(texts.rareSettings.check.paths)],
   },
-  drainMode: { ...rare.drainMode, type: 'choice', options: toOptions(rare.drainModes) },
+  drainMode: { ...rare.drainMode, type: 'choice', options: Object.entries(rare.drainModes) },
 };
 
 export function MethodField({ value, onChange }: { value: Method; onChange: (value: Method) => void }): ReactElement {

@@ -76,7 +76,13 @@ function IdentityFields({ draft: { identities }, change, identity, place }: Iden
         <CatalogueTicks nodeId={identity.nodeId} value={identity.services} onChange={(services) => set({ services })} />
         <ChecksForm
           checks={identity.health.checks}
-          subject={{ pointer: health, kinds: IDENTITY_CHECK_KINDS, none: t.noCheck, help: t.checkHelp }}
+          subject={{
+            pointer: health,
+            kinds: IDENTITY_CHECK_KINDS,
+            none: t.noCheck,
+            help: t.checkHelp,
+            refusedOptions: ['path', 'sourceAddress'],
+          }}
           onChange={(checks) => set({ health: { ...identity.health, checks } })}
         />
         {identity.health.checks.length > 1 && (

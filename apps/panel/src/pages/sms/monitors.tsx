@@ -81,7 +81,7 @@ function MonitorForm({
       />
       <ChecksForm
         checks={checks}
-        subject={{ pointer: '/spec', kinds: KINDS, none: t.noCheck, help: t.checkHelp }}
+        subject={{ pointer: '/spec', kinds: KINDS, none: t.noCheck, help: t.checkHelp, refusedOptions: ['path'] }}
         onChange={setChecks}
       />
     </KindForm>

@@ -140,6 +140,3 @@ export function ValueFields<T extends object>({ inputs, pointer, value, onChange
     </>
   );
 }
-
-/** Turns texts by value into the options of a choice. */
-export const toOptions = (texts: Readonly<Record<string, string>>): ChoiceInput['options'] => Object.entries(texts);

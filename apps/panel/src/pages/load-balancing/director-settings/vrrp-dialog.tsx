@@ -3,7 +3,7 @@ import type { Schemas } from '#libs/api-client/browser';
 import { changedOf } from '../../../changes/differences.js';
 import { texts } from '../../../texts/index.js';
 import { FormDialog } from '../../../ui/dialogs/form-dialog.js';
-import { toOptions, ValueFields, type ValueInputs } from '../../../ui/dialogs/value-fields.js';
+import { ValueFields, type ValueInputs } from '../../../ui/dialogs/value-fields.js';
 import { useChangeDirectorSettings } from './use-director-settings.js';
 
 const t = texts.rareSettings.vrrp;
@@ -11,7 +11,7 @@ const t = texts.rareSettings.vrrp;
 const INPUTS: ValueInputs = {
   routerId: { ...t.routerId, type: 'number', min: 1, max: 255, usual: texts.rareSettings.automatic },
   advertMilliseconds: { ...t.advertMilliseconds, type: 'number', min: 100, max: 40_950, usual: 100 },
-  transport: { ...t.transport, type: 'choice', options: toOptions(t.transports) },
+  transport: { ...t.transport, type: 'choice', options: Object.entries(t.transports) },
 };
 
 interface VrrpDialogProps {
