@@ -1,5 +1,6 @@
 import type { Schemas } from '#libs/api-client/browser';
 import { changedOf } from '../../changes/differences.js';
+import { HEADERS } from '../../load-balancing/checks/check-notations.js';
 import { countIn, textOf, wordsIn } from '../../ui/typed.js';
 import { buildDialect, type DialectDraft, toDialectDraft } from './smpp-dialect.js';
 
@@ -42,6 +43,8 @@ export interface TransportDraft {
   readonly replyTextField: string;
   readonly replyPartFields: string;
   readonly devices: string;
+  /** The devices that the link has. The manager keeps a PIN only for the same path. */
+  readonly savedDevices: readonly string[];
   readonly driver: 'at' | 'gammu';
   readonly perSimDay: string;
   /** The PINs that the user has entered, by device. */
@@ -69,6 +72,7 @@ const EMPTY: TransportDraft = {
   body: '',
   idPointer: '',
   devices: '',
+  savedDevices: [],
   secret: '',
   pins: {},
   delayMs: '',
@@ -111,13 +115,12 @@ export function draftOf(transport: Shown | undefined): TransportDraft {
   }
   if (kind === 'http') {
     const { url, method, headers, body, idPointer, window } = transport;
-    const lines = headers.map(({ name, value }) => `${name}: ${value}`).join('\n');
     return {
       ...EMPTY,
       kind,
       url,
       method,
-      headers: lines,
+      headers: HEADERS.format(headers),
       body,
       idPointer: idPointer ?? '',
       window: String(window),
@@ -126,8 +129,9 @@ export function draftOf(transport: Shown | undefined): TransportDraft {
     };
   }
   if (kind === 'modem') {
-    const devices = transport.devices.map(({ path }) => path).join(', ');
-    return { ...EMPTY, kind, devices, driver: transport.driver ?? 'at', perSimDay: textOf(transport.partsPerSimDay) };
+    const savedDevices = transport.devices.map(({ path }) => path);
+    const [devices, perSimDay] = [savedDevices.join(', '), textOf(transport.partsPerSimDay)];
+    return { ...EMPTY, kind, devices, savedDevices, driver: transport.driver ?? 'at', perSimDay };
   }
   return { ...EMPTY, kind, delayMs: String(transport.delayMs) };
 }
@@ -214,7 +218,7 @@ export function transportOf(draft: TransportDraft): Written {
       url: draft.url.trim(),
       method: draft.method,
       body: draft.body,
-      headers: headersIn(draft.headers),
+      headers: HEADERS.parse(draft.headers),
       idPointer: idPointer === '' ? null : idPointer,
       window: countIn(draft.window) ?? 10,
       ...(secret === '' ? {} : { secret }),
@@ -243,15 +247,6 @@ export function buildTransportChanges(opened: TransportDraft, draft: TransportDr
     changed.receipts && { receipts: changedOf(before.receipts, changed.receipts) };
   return { ...changed, ...receipts, kind: now.kind };
 }
-
-const headersIn = (text: string): { name: string; value: string }[] =>
-  text
-    .split('\n')
-    .filter((line) => line.trim() !== '')
-    .map((line) => {
-      const [name = '', ...rest] = line.split(':');
-      return { name: name.trim(), value: rest.join(':').trim() };
-    });
 
 /** Whether all required fields for this kind of transport are filled in. */
 export function isFitTransport({ kind, host, systemId, url, devices }: TransportDraft): boolean {

@@ -223,7 +223,7 @@ export function ModemFields({ draft, isNew, set }: TransportFieldsProps): ReactE
           value={draft.pins[path] ?? ''}
           onChange={(pin) => set({ pins: { ...draft.pins, [path]: pin } })}
           pointer={`${AT}/devices/${place}/pin`}
-          {...(isNew ? {} : { help: t.keep })}
+          {...(isNew ? {} : { help: draft.savedDevices.includes(path) ? t.keep : texts.rareSettings.pinOfNewDevice })}
         />
       ))}
       <Choice label={t.driver} value={draft.driver} options={DRIVERS} onChange={(driver) => set({ driver })} />

@@ -1,4 +1,4 @@
-const KEEP = 'Leave this empty to keep the saved one.';
+const KEEP = 'If one is saved, leave this empty to keep it.';
 
 /** English texts for the settings that few users change. */
 export const rareSettings = {
@@ -69,8 +69,8 @@ export const rareSettings = {
     initialStates: { 'first-result': 'Follows its first result', up: 'Starts as up', down: 'Starts as down' },
     warmUpMs: { label: 'Warm-up (seconds)', help: 'Failures are ignored for this time after a server is added.' },
     passive: { label: 'Passive check', help: 'Takes a server out when its clients’ handshakes do not complete.' },
-    maxUnansweredPercent: { label: 'Most unanswered connections (%)' },
-    minConnections: { label: 'Fewest connections to judge by' },
+    maxUnansweredPercent: { label: 'Maximum unanswered connections (%)' },
+    minConnections: { label: 'Minimum number of connections' },
     windowSeconds: { label: 'Observation window (seconds)' },
     ejectSeconds: {
       label: 'Time out of the pool (seconds)',
@@ -86,7 +86,7 @@ export const rareSettings = {
     highPercent: { label: 'High watermark (%)', help: 'At this level, traffic returns to the pool.' },
     slowStart: { label: 'Slow start', help: 'A recovered server reaches its full weight gradually.' },
     seconds: { label: 'Duration (seconds)' },
-    fromPercent: { label: 'First weight (%)' },
+    fromPercent: { label: 'Initial weight (%)' },
     feedback: { label: 'Load feedback', help: 'The weights follow the load that the nodes report.' },
     minPercent: { label: 'Lowest weight (%)' },
     maxPercent: { label: 'Highest weight (%)' },
@@ -105,7 +105,7 @@ export const rareSettings = {
   balancing: {
     flags: {
       label: 'Scheduler flags',
-      help: 'fallback skips unavailable servers, and port also hashes the client’s port.',
+      help: 'A fallback flag skips unavailable servers. A port flag also hashes the client’s port.',
     },
     prefixLength: { label: 'Client prefix length', help: 'Clients in one such network stay on the same server.' },
     engine: { label: 'Clients are identified by' },
@@ -125,7 +125,7 @@ export const rareSettings = {
       immediate: 'Connections end at once',
     },
     checkPath: { label: 'Route of its checks' },
-    eachCheck: 'As each check says',
+    eachCheck: 'Use each check’s setting',
     methodOf: (policy: string) => `The forwarding method is preselected from the policy “${policy}”.`,
   },
   vrrp: {
@@ -162,6 +162,7 @@ export const rareSettings = {
     from: { label: 'Sender address' },
   },
   loopbackDelay: 'Delay of the receipts (ms)',
+  pinOfNewDevice: 'No PIN is saved for this path. If the SIM has one, enter it.',
   pinOf: (device: string) => `PIN of ${device}`,
   webhookSubject: { label: 'Object ID', help: 'If set, only the events about this object are sent.' },
   userAccount: { label: 'Account', help: 'The account whose sites this customer manages. Leave it empty for none.' },
