@@ -23,6 +23,12 @@ export function grantedSite(site: Site | Pick<Site, 'id'>): GrantedObject {
   return site.spec.state === 'archived' ? { ...siteInAnyState(site.id), closedTo: 'everyone' } : siteToRevive(site);
 }
 
+/** Identifies a site for a check that changes nothing. Its owner may also run one while the site is suspended. */
+export const siteToExamine = ({ id, spec }: Site): GrantedObject => ({
+  ...siteInAnyState(id),
+  closedTo: spec.state === 'archived' ? 'everyone' : undefined,
+});
+
 const POLL_MS = 3_000;
 
 export const storesQuery = queryOptions({

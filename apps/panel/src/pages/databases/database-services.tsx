@@ -92,10 +92,10 @@ export function ServiceForm({ present, onClose }: { present: Service | null; onC
           standbyNodeId: standbyNodeId || null,
           address: (needsAddress && address.trim()) || null,
           memoryMegabytes: Number(memoryMegabytes),
-          ...(acceptsDataLoss && { acceptsDataLoss }),
+          ...(acceptsDataLoss && standbyNodeId === '' && { acceptsDataLoss }),
         };
   const more =
-    present !== null && place === 'cluster' ? (
+    present !== null && place === 'cluster' && standbyNodeId === '' ? (
       <Checkbox
         id="accepts-data-loss"
         label={texts.rareSettings.acceptsDataLoss.label}

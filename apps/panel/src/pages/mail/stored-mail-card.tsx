@@ -3,7 +3,7 @@ import { useMutation } from '@tanstack/react-query';
 import { useState, type ReactElement } from 'react';
 import type { Schemas } from '#libs/api-client/browser';
 import { answerOf, api } from '../../api/client.js';
-import { grantedSite } from '../../api/hosting.js';
+import { grantedSite, siteToExamine } from '../../api/hosting.js';
 import { texts } from '../../texts/index.js';
 import { ActionButton } from '../../ui/action-button.js';
 import { ConfirmDialog } from '../../ui/dialogs/confirm-dialog.js';
@@ -46,7 +46,13 @@ export function StoredMailCard({ site }: { site: Schemas['SiteView'] }): ReactEl
       <CardBody className="stack">
         <p className="soft">{t.aboutStored}</p>
         <div className="try-now">
-          <ActionButton {...owner} variant="secondary" isLoading={usage.isPending} onClick={() => usage.mutate()}>
+          <ActionButton
+            scope="sites:write"
+            object={siteToExamine(site)}
+            variant="secondary"
+            isLoading={usage.isPending}
+            onClick={() => usage.mutate()}
+          >
             {t.measure}
           </ActionButton>
           <ActionButton scope="sites:write" variant="secondary" onClick={() => setFetching(true)}>
