@@ -22,6 +22,10 @@ export const GATE_UNITS = [
   'test/e2e/access/customers.e2e-spec.ts',
   // One field of every kind: a patch, its undo, and its repair by apply
   'test/e2e/rules/some-fields.e2e-spec.ts',
+  // No change of any kind succeeds while a node that gets clients lacks it
+  'test/e2e/rules/in-force-kinds.e2e-spec.ts',
+  // Two forms, the buttons of a site's owner, and one fault in all views
+  'test/browser/rules/some-cases.browser-spec.ts',
   // A join of real agents
   'test/e2e/nodes/cluster.e2e-spec.ts',
   // One pass through the panel

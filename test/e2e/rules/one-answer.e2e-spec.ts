@@ -1,127 +1,36 @@
 import * as fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { OBSERVATION_TTL_SECONDS } from '#libs/contracts';
-import { DatabaseWatch } from '../../../apps/manager/src/databases/status/database-watch.js';
-import { DnsWatch } from '../../../apps/manager/src/dns/dns-watch.js';
-import { ObservationStore } from '../../../apps/manager/src/fleet/observations/observation-store.js';
-import { StatusWatch } from '../../../apps/manager/src/fleet/observations/watch/status-watch.js';
-import { MailServiceWatch } from '../../../apps/manager/src/mail/status/mail-service-watch.js';
-import { AffectedSites } from '../../../apps/manager/src/monitoring/alarms/affected-sites.js';
-import { AlarmNotifier } from '../../../apps/manager/src/monitoring/notification/notifier.js';
-import { StorageWatch } from '../../../apps/manager/src/storage/watch/storage-watch.js';
-import { requireAccepted } from '../harness/hosting-provider.js';
-import { decodeMail, MailServer } from '../harness/mail-server.js';
-import { listAlarmingSites, listContradictions } from './facts/contradictions.js';
-import { combineFaults, describeFault, type Fault, FAULTS, SITES, Truth } from './facts/faults.js';
-import { PlayedNodes } from './facts/played-nodes.js';
-import { readViews } from './facts/views.js';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { FaultPlay } from './facts/fault-play.js';
+import { combineFaults, describeFault, FAULTS } from './facts/faults.js';
 import { shuffle } from './support/field-change.js';
 import { SampleCluster } from './support/sample-cluster.js';
 
-interface Loop {
-  work(): Promise<unknown>;
-  onApplicationShutdown(): Promise<void>;
-}
-
 const PAIRS = 4;
-/** How often the views are read before a contradiction counts. */
-const ROUNDS = 3;
-const WATCHES = [StatusWatch, StorageWatch, DatabaseWatch, MailServiceWatch, DnsWatch, AffectedSites, AlarmNotifier];
 const seed = fc.readConfigureGlobal().seed!;
 const shuffled = await shuffle(FAULTS, seed);
 const pairs = Array.from({ length: PAIRS }, (_, at) => combineFaults(shuffled.slice(2 * at, 2 * at + 2)));
 
-const mailServer = new MailServer();
 let sample: SampleCluster;
-let played: PlayedNodes;
-
-/** Gives a store and a database service nodes of their own, so that each can fail alone. */
-async function addDedicatedNodes(): Promise<void> {
-  await sample.addNode('nfs-1', 61, ['storage']);
-  await sample.addNode('db-1', 62, ['standby']);
-  const sites = Object.entries(SITES).filter(([name]) => name !== 'blog');
-  const documents = [
-    { kind: 'store', name: 'own', spec: { nodeId: 'nfs-1', sizeBytes: 2 ** 34 } },
-    { kind: 'database-service', name: 'own', spec: { nodeId: 'db-1' } },
-    ...sites.flatMap(([name, { store, database }]) => [
-      { kind: 'site', name, spec: { domains: [`${name}.example`], store, virtualIp: '198.51.100.81' } },
-      ...(database === undefined ? [] : [{ kind: 'database', site: name, name, spec: { service: database } }]),
-    ]),
-  ];
-  const { status, err } = await sample.apply(documents, '--yes');
-  expect(status, err).toBe(0);
-}
-
-const findLoop = (type: (typeof WATCHES)[number]): Loop =>
-  sample.cluster.manager.app.get<unknown, Loop>(type, { strict: false });
-
-/** Waits until the manager has new reports, and lets the last reports of the other nodes expire. */
-async function deliverReports(truth: Truth): Promise<void> {
-  const store = sample.cluster.manager.app.get(ObservationStore, { strict: false });
-  const [reporting, others] = [true, false].map((wanted) =>
-    sample.nodes.filter(({ name }) => truth.isReporting(name) === wanted),
-  );
-  await played.report();
-  const sentAt = new Date().toISOString();
-  await played.report();
-  await vi.waitUntil(() => reporting!.every(({ id }) => (store.getLatest(id)?.report.at ?? '') >= sentAt), 60_000);
-  for (const { id } of others!) store.getLatest(id)?.observedAt.setTime(Date.now() - 2000 * OBSERVATION_TTL_SECONDS);
-}
-
-/** Returns the contradictions that last. The manager's own rounds would take half a minute for each fault. */
-async function play(fault: Fault): Promise<string[]> {
-  const truth = (played.truth = new Truth(fault));
-  await deliverReports(truth);
-  for (let round = 1; ; round += 1) {
-    // Some alarms need two checks.
-    for (const watch of [...WATCHES, ...WATCHES]) await findLoop(watch).work();
-    const views = await readViews(sample);
-    const mails = decodeMail(mailServer.mails.join('\n'));
-    const unmailed = listAlarmingSites(views, truth).filter((domain) => !mails.includes(domain));
-    const found = [
-      ...listContradictions(views, truth),
-      ...unmailed.map((domain) => `site ${domain}: no mail names it`),
-    ];
-    if (found.length === 0 || round === ROUNDS) return found;
-  }
-}
+let faults: FaultPlay;
 
 beforeAll(async () => {
   sample = await SampleCluster.start();
-  await addDedicatedNodes();
-  const { admin, manager } = sample.cluster;
-  // A new object has some minutes to start.
-  for (const table of ['store', 'database_service', 'mail_service', 'dns_service', 'site', 'virtual_service'])
-    await manager.query(
-      `UPDATE ${table} SET created_at = now() - interval '1 day', updated_at = now() - interval '1 day'`,
-    );
-  await manager.query(`UPDATE machine SET joined_at = now() - interval '1 day'`);
-  for (const watch of WATCHES) await findLoop(watch).onApplicationShutdown();
-  played = await PlayedNodes.start(sample);
-  const spec = { enabled: true, emails: ['admin@hosting.example'], mail: await mailServer.listen() };
-  await requireAccepted(admin.patch('/alarms/notification', { spec }));
+  faults = await FaultPlay.start(sample);
 }, 300_000);
 
 afterAll(async () => {
-  played.stop();
+  await faults.stop();
   await sample.stop();
-  await mailServer.close();
 });
 
 describe('all views give the same, true answer', () => {
   it('without a fault', async () => {
-    expect(await play({})).toEqual([]);
+    expect(await faults.play({})).toEqual([]);
   });
 
   const titled = [
     ...FAULTS.map((fault) => [describeFault(fault), fault] as const),
     ...pairs.map((fault) => [`${describeFault(fault)} (seed ${seed})`, fault] as const),
   ];
-  it.each(titled)('with %s, and afterwards', async (_title, fault) => {
-    // Otherwise the next alarms would count as flapping, and cause no mail.
-    await sample.cluster.manager.query(`UPDATE alarm SET created_at = created_at - interval '1 hour'`);
-    mailServer.mails.length = 0;
-    expect.soft((await play(fault)).join('\n')).toBe('');
-    expect.soft((await play({})).join('\n'), 'afterwards').toBe('');
-  });
+  it.each(titled)('with %s, and afterwards', (_title, fault) => faults.expectOneAnswer(fault));
 });

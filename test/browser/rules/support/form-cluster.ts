@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import type { Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { makeCertificatePair } from '../../../e2e/harness/certificate-pair.js';
 import { requireAccepted } from '../../../e2e/harness/hosting-provider.js';
 import { type Json, parseDocuments, type SampleCluster } from '../../../e2e/rules/support/sample-cluster.js';
@@ -9,9 +9,12 @@ import { openBrowser, originOf } from '../../../shared/clients/browser.js';
 import { openAdminPage } from '../../harness/admin-page.js';
 import { PAGE_SCRIPT } from './page-script.js';
 
-export interface FormCluster {
+export interface FormPage {
   readonly sample: SampleCluster;
   readonly page: Page;
+}
+
+export interface FormCluster extends FormPage {
   readonly stop: () => Promise<void>;
 }
 
@@ -53,12 +56,17 @@ export async function addUnusualObjects(sample: SampleCluster): Promise<void> {
 }
 
 /** Logs in to the cluster's panel as the admin. */
-export async function openPanel(sample: SampleCluster): Promise<FormCluster> {
-  const browser = await openBrowser();
+export async function openFormPage(browser: Browser, sample: SampleCluster): Promise<Page> {
   const page = await openAdminPage(browser, originOf(sample.cluster.manager.server));
   await page.addInitScript(PAGE_SCRIPT);
   await page.reload();
   await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
+  return page;
+}
+
+export async function openPanel(sample: SampleCluster): Promise<FormCluster> {
+  const browser = await openBrowser();
+  const page = await openFormPage(browser, sample);
   const stop = async (): Promise<void> => {
     await browser.close();
     await sample.stop();

@@ -8,7 +8,7 @@ import type { Setting } from './api-settings.js';
 import { listChangedFields, nameSetSettings, overlay, withoutIndexes } from './changed-fields.js';
 import { type EditForm, subjectOf } from './edit-forms.js';
 import { COUPLED_FIELDS, INPUTS_WITHOUT_FIELD } from './exceptions.js';
-import type { FormCluster } from './form-cluster.js';
+import type { FormPage } from './form-cluster.js';
 import { OpenForm } from './open-form.js';
 import { proposeInputs } from './other-inputs.js';
 import type { Control, HeldRequest } from './page-script.js';
@@ -35,14 +35,14 @@ export class FormWalk {
   private readonly previewed = new Set<string>();
 
   private constructor(
-    private readonly cluster: FormCluster,
+    private readonly cluster: FormPage,
     private readonly form: EditForm,
     private readonly path: string,
     private readonly view: Json,
     private readonly sampleName: string,
   ) {}
 
-  static async locate(cluster: FormCluster, form: EditForm, sampleName = findSubject(form).sample): Promise<FormWalk> {
+  static async locate(cluster: FormPage, form: EditForm, sampleName = findSubject(form).sample): Promise<FormWalk> {
     const { admin } = cluster.sample.cluster;
     const path = await locateSample(admin, findSubject(form).route, sampleName);
     const view = (await admin.get(path)).body as Json;

@@ -26,9 +26,9 @@ export interface WalkResult {
 /** The sample cluster with a user of each role, and a browser that presses their buttons. */
 export class WalkedCluster {
   private constructor(
-    private readonly sample: SampleCluster,
+    readonly sample: SampleCluster,
     private readonly dns: PublicDns,
-    private readonly browser: Browser,
+    readonly browser: Browser,
     readonly ids: Samples,
   ) {}
 
