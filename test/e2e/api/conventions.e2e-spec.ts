@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { HostKeyWatch } from '../../../apps/manager/src/mail/delivery/host-key-watch.js';
+import { AffectedSites } from '../../../apps/manager/src/monitoring/alarms/affected-sites.js';
 import { IdempotencyService } from '../../../apps/manager/src/platform/idempotency/idempotency.service.js';
 import { DEFAULT_SPEC } from '../../../apps/manager/src/redundancy/groups/group.js';
 import { formatJoinKey } from '#libs/join-key';
@@ -525,6 +526,11 @@ describe('every read', () => {
     const [service] = ((await admin.get('/virtual-services?q=shop')).body as { items: { id: string }[] }).items;
     const [server] = await database.rows<{ id: string }>('SELECT min(id) AS id FROM real_server');
     const shop = `/virtual-services/${service?.id ?? ''}`;
+    // During an outage, the alarms also name the affected sites.
+    await database.rows(`UPDATE machine SET joined_at = now() - interval '1 day'`);
+    const outages = `SELECT FROM alarm WHERE code IN ('node-state', 'service-state') AND cleared_at IS NULL`;
+    await expect.poll(() => database.rows(outages), { timeout: 120_000 }).not.toEqual([]);
+    await manager.app.get(AffectedSites, { strict: false }).work();
     // One of the queries authenticates the caller.
     const most = {
       [shop]: 4,

@@ -21,11 +21,10 @@ const CODES: ReadonlySet<string> = new Set<AlarmCode>([
 const NAMED_SITES = 10;
 const ROUND_MS = 2000;
 const ROUND_VALID_MS = 5 * ROUND_MS;
-const RAISED = `SELECT id, code, subject_id AS "subjectId", cleared_at AS "clearedAt" FROM alarm
-  WHERE cleared_at IS NULL AND code = ANY($1)`;
+const ONE_RAISED = `SELECT code, subject_id AS "subjectId", cleared_at AS "clearedAt" FROM alarm
+  WHERE cleared_at IS NULL AND code = ANY($1) LIMIT 1`;
 
 interface KnownAlarm {
-  readonly id: string;
   readonly code: string;
   readonly subjectId: string;
   readonly clearedAt: Date | null;
@@ -35,7 +34,6 @@ type SiteFinder = (alarm: KnownAlarm) => AffectedSitesView | null;
 
 interface Round {
   readonly atMs: number;
-  readonly alarmIds: ReadonlySet<string>;
   readonly find: SiteFinder;
 }
 
@@ -59,21 +57,20 @@ export class AffectedSites extends BackgroundLoop {
   }
 
   async work(): Promise<void> {
-    const alarms = await rowsOf<KnownAlarm>(this.transactor.reader, RAISED, [[...CODES]]);
-    const [atMs, alarmIds] = [this.clock.now().getTime(), new Set(alarms.map(({ id }) => id))];
-    this.lastRound = { atMs, alarmIds, find: await this.prepare(alarms) };
-    if (alarms.length === 0) this.sleepUntilChanged(['alarm']);
+    const atMs = this.clock.now().getTime();
+    const raised = await rowsOf<KnownAlarm>(this.transactor.reader, ONE_RAISED, [[...CODES]]);
+    this.lastRound = raised.length === 0 ? null : { atMs, find: await this.prepare(raised) };
+    if (raised.length === 0) this.sleepUntilChanged(['alarm']);
   }
 
-  /** Like `prepare`, but answers from the last round if that is recent and knew all of these alarms. */
+  /** Like `prepare`, but answers from the last round if that is recent. */
   async prepareRecent(alarms: readonly KnownAlarm[]): Promise<SiteFinder> {
     const round = this.lastRound;
     const isRecent = round !== null && Math.abs(this.clock.now().getTime() - round.atMs) < ROUND_VALID_MS;
-    const isUsable = isRecent && alarms.filter(mayAffectSites).every(({ id }) => round.alarmIds.has(id));
-    return isUsable ? round.find : this.prepare(alarms);
+    return isRecent ? round.find : this.prepare(alarms);
   }
 
-  /** Judges the sites now, and returns a function that answers for any of these alarms without a further query. */
+  /** Judges the sites now if one of these alarms may affect them, and returns a function that needs no query. */
   async prepare(alarms: readonly KnownAlarm[]): Promise<SiteFinder> {
     const sites = alarms.some(mayAffectSites) ? await this.sites.readAll(await this.reports.readAll()) : [];
     const blames = sites.flatMap((site) => site.culpritIds.map((id) => ({ id, site })));
