@@ -1,5 +1,6 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { texts } from '../../../apps/panel/src/texts/index.js';
 import { TestCluster } from '../../e2e/harness/cluster.js';
 import { MailNode } from '../../e2e/harness/mail-node.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
@@ -41,7 +42,7 @@ it("adds a node's own address", async () => {
 
 it('offers to give that address to another node, but not to turn it into a virtual IP', async () => {
   const dialog = page.getByRole('dialog');
-  await page.getByRole('button', { name: 'Edit 10.77.0.11' }).click();
+  await page.getByRole('button', { name: `${texts.addresses.edit} 10.77.0.11` }).click();
   const owners = dialog.getByLabel('Owner').getByRole('option');
   await expect.poll(() => owners.allTextContents()).toEqual(['node-1', 'node-2', 'node-3']);
   await expectFit(page, 'node-address-edit');

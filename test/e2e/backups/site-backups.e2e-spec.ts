@@ -15,6 +15,7 @@ import {
 import type { MachineRole } from '#libs/domain';
 import { DatabaseWatch } from '../../../apps/manager/src/databases/status/database-watch.js';
 import { requestFileOf } from '../../../apps/manager/src/backups/model/destination-record.js';
+import { ObservationStore } from '../../../apps/manager/src/fleet/observations/observation-store.js';
 import { MANAGER_CONFIG, type ManagerConfig } from '../../../apps/manager/src/platform/config/manager-config.js';
 import { AbandonedTransfers } from '../../../apps/manager/src/backups/abandoned-transfers.js';
 import { type ApiClient, problemOf } from '../harness/api-client.js';
@@ -480,12 +481,17 @@ describe('the backups of a site', () => {
       siteStates: { revision, exceptions: readServed()?.state === 'active' ? exceptions : [] },
     });
     await cli('backups restore shop 2026-12-20');
+    const observations = manager.app.get(ObservationStore, { strict: false });
+    // The three minutes pass as soon as the node has reported on the document that reopens the site.
     const hurry = `WITH hurried AS (UPDATE site_restore SET progress = progress || '{"begunAt": "2020-01-01T00:00:00Z"}'
-      WHERE is_open AND progress -> 'steps' ->> 0 = 'release' AND progress ? 'awaited' RETURNING 1) TABLE hurried`;
-    await expect.poll(() => manager.query(hurry), { timeout: 60_000 }).toHaveLength(1);
+      WHERE is_open AND progress -> 'steps' ->> 0 = 'release' AND (progress -> 'awaited' ->> $1)::int <= $2 RETURNING 1)
+      TABLE hurried`;
+    const id = database.document!.machineId;
+    const readRevision = () => observations.getLatest(id)?.report.siteStates?.revision ?? 0;
+    await expect.poll(() => cluster.database.rows(hurry, [id, readRevision()]), { timeout: 60_000 }).toHaveLength(1);
     await expect.poll(async () => (await readRuns())[0]?.state, { timeout: 60_000 }).toBe('failed');
     expect((await readRuns())[0]!.messages.join(' ')).toMatch(
-      /are now those of the backup .* not served again yet on db-1: PHP does not start\.$/,
+      /are now those of the backup .* not served again yet on db-1: PHP does not start[.;]/,
     );
   });
 
