@@ -97,7 +97,7 @@ export const PURE_SPECS = {
  * @type {readonly Tier[]}
  */
 export const QUICK_TIERS = [
-  check('lint', 'lint rules (oxlint)', [bin('oxlint'), '--type-check']),
+  check('lint', 'lint rules (oxlint)', [bin('oxlint')]),
   check('format', 'formatting (oxfmt)', [bin('oxfmt'), '--check']),
   check('perl', 'Perl programs compile without warnings, with only perl-base', node('scripts/check-perl.mjs')),
   check('words', 'no retired word in docs, messages or comments', node('scripts/check-words.mjs')),

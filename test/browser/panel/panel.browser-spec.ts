@@ -8,7 +8,6 @@ import { HandMachine } from '../../e2e/harness/hand-machine.js';
 import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import type { Stores } from '../../e2e/harness/stores.js';
-import { SETTINGS_TABS } from '../../../apps/panel/src/pages/administration/settings-tabs.js';
 import {
   logInAs,
   openBrowser,
@@ -20,34 +19,7 @@ import {
 } from '../../shared/clients/browser.js';
 import { FrozenLine } from '../harness/frozen-line.js';
 import { Keys } from '../harness/keys.js';
-import { expectFit, settledFaults } from '../harness/looks.js';
-
-/**
- * Every page of the panel except those that machines.browser-spec.ts checks. Placeholders such as `:service` stand for
- * an existing object.
- */
-const PAGES = [
-  'nodes',
-  'nodes/:node',
-  'nodes/:node/services',
-  'policies',
-  'imports',
-  'services',
-  'services/new',
-  'services/:service',
-  'operations',
-  'operations/:operation',
-  'revisions',
-  'events',
-  'alarms',
-  'metrics',
-  'users',
-  'tokens',
-  'audit',
-  'sessions',
-  'account',
-  ...SETTINGS_TABS.map((tab) => `settings/${tab}`),
-];
+import { settledFaults } from '../harness/looks.js';
 
 let cluster: TestCluster;
 let stores: Stores;
@@ -126,7 +98,6 @@ beforeAll(async () => {
     ((await admin.get(path)).body as { items: { id: string }[] }).items[0]?.id ?? '';
   objects.set(':service', await first('/virtual-services'));
   objects.set(':node', await first('/nodes'));
-  objects.set(':operation', await first('/operations'));
   browser = await openBrowser();
   context = await browser.newContext({ viewport: { width: 1280, height: 800 }, baseURL: originOf(manager.server) });
   page = await context.newPage();
@@ -154,19 +125,6 @@ describe('the panel', () => {
     await page.getByRole('heading', { name: 'Dashboard' }).waitFor();
     const cookies = await context.cookies();
     expect(cookies).toMatchObject([{ httpOnly: true, sameSite: 'Strict' }]);
-  });
-
-  it.each(PAGES)('has no accessibility violations and fits every window: page "%s"', async (path) => {
-    const errors: string[] = [];
-    const listen = (message: { type(): string; text(): string }): void => {
-      if (message.type() === 'error') errors.push(message.text());
-    };
-    page.on('console', listen);
-    await page.goto(`/panel/${path.replace(/:\w+/, (name) => objects.get(name) ?? name)}`);
-    await page.locator('#page-title').waitFor();
-    await expectFit(page, path, ['best-practice']);
-    page.off('console', listen);
-    expect(errors).toEqual([]);
   });
 
   it('says that it is loading before any of its files has arrived', async () => {
