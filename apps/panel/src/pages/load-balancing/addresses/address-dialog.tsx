@@ -104,7 +104,7 @@ export function AddressDialog({ present, onClose }: AddressDialogProps): ReactEl
       )}
       <TextField
         label={t.prefix}
-        help={t.prefixHelp}
+        help={present === null ? `${t.prefixHelp} ${t.emptyPrefix}` : t.prefixHelp}
         type="number"
         min={1}
         max={128}
