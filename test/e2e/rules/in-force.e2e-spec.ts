@@ -113,7 +113,7 @@ describe('while the agent of an app server hangs, and its nginx gets visitors', 
     expect(status, err).toBe(EXIT.stillRunning);
     expect(err).toContain('Clients may still get the former state');
     const shown = JSON.stringify(await readOperation(shop.owner, ids.protection));
-    expect(shown).toContain('wait for a server that does not answer');
+    expect(shown).toContain('A server did not answer');
     expect(shown).not.toContain('web-3');
   });
 

@@ -61,10 +61,8 @@ export class LaggingNodes {
     const unanswered = await rowsOf<{ id: string; since: Date }>(tx, sql, [operationId]);
     if (unanswered.length === 0) return [];
     const now = this.clock.now();
-    const fresh = this.store.machineIds().flatMap((id) => {
-      const observation = this.store.getLatest(id);
-      return isFresh(observation, now) ? [observation.report] : [];
-    });
+    const latest = this.store.machineIds().flatMap((id) => this.store.getLatest(id) ?? []);
+    const fresh = latest.filter((observation) => isFresh(observation, now)).map(({ report }) => report);
     return (await this.machines.list(tx)).flatMap((machine): LaggingNode[] => {
       const { id, name, isInMaintenance } = machine;
       const since = unanswered.find((one) => one.id === id)?.since;
@@ -72,7 +70,8 @@ export class LaggingNodes {
       const last = this.store.getLatest(id);
       if (isFresh(this.store.getLatest(id), now)) return [{ id, name, silence: null, isOverdue: false }];
       const isOverdue = now.getTime() - since.getTime() > PATIENCE_MINUTES * 60_000;
-      return mayServe(machine, last?.report ?? null, fresh)
+      const stale = latest.filter((one) => one !== last && !fresh.includes(one.report)).map(({ report }) => report);
+      return mayServe(machine, last?.report ?? null, fresh, stale)
         ? [{ id, name, silence: silenceSince(name, last), isOverdue }]
         : [];
     });

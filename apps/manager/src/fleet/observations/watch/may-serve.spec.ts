@@ -29,6 +29,27 @@ describe(mayServe.name, () => {
     expect(mayServe(node, checking(), [checking(...states)])).toBe(expected);
   });
 
+  it('does not trust checks that a reporting node fails too, while the pool goes on using its failing servers', () => {
+    const OTHER = '10.0.0.22';
+    const pool = (weight: number): Report => {
+      const report = checking('down');
+      const { realServers } = report.virtualServices[0]!;
+      Object.assign(realServers[0]!, { config: { weight } });
+      realServers.push({ ...realServers[0]!, address: OTHER });
+      return report;
+    };
+    const other = { ...checking(), addresses: [{ address: OTHER, managed: false, device: 'eth0' }] } as Report;
+    const others = [[pool(1), other], [pool(1)], [pool(0), other]];
+    expect(others.map((fresh) => mayServe(node, checking(), fresh))).toEqual([true, false, false]);
+  });
+
+  it('goes by the last checks of a director that is silent too, although no node hears the agent', () => {
+    const deaf = { ...checking(), arbiter: { heartbeats: [{ machineId: 'N', isHeard: false }] } } as Report;
+    expect(mayServe(node, checking(), [deaf], [checking('up')])).toBe(true);
+    expect(mayServe(node, checking(), [deaf], [checking('down')])).toBe(false);
+    expect(mayServe(node, checking(), [deaf, checking('down')], [checking('up')])).toBe(false);
+  });
+
   it('counts neither a node in maintenance nor a witness', () => {
     expect(mayServe({ ...node, isInMaintenance: true }, null, [checking('up')])).toBe(false);
     expect(mayServe({ ...node, roles: ['witness'] }, checking(), [])).toBe(false);

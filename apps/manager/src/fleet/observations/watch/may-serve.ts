@@ -35,18 +35,46 @@ function hasDeadStore({ stores = [] }: Report, fresh: readonly Report[]): boolea
 const hasClients = ({ config, activeConnections, persistentConnections }: ObservedRealServer): boolean =>
   (config?.weight ?? 0) + activeConnections + persistentConnections > 0;
 
+const isOwn = (node: SilentNode, server: ObservedRealServer): boolean =>
+  node.addresses.some(({ address }) => address === server.address);
+
+const listPools = (reports: readonly Report[]): ObservedRealServer[][] =>
+  reports.flatMap(({ virtualServices }) => virtualServices).map(({ realServers }) => realServers);
+
+const listServers = (node: SilentNode, reports: readonly Report[]): ObservedRealServer[] =>
+  listPools(reports).flatMap((pool) => pool.filter((server) => isOwn(node, server)));
+
+const isPassing = ({ health }: ObservedRealServer): boolean => health?.state === 'up';
+
 /**
- * Whether clients may still reach a node whose agent is silent, judging by its `last` report and by the `fresh` reports
- * of the other nodes. In doubt they may, because the agent can hang while the node's servers go on.
+ * Whether a pool in panic sends clients to the node, and a node that is certainly running fails that pool's checks too.
+ * Then the checks do not show that the node is down.
  */
-export function mayServe(node: SilentNode, last: Report | null, fresh: readonly Report[]): boolean {
+function isUsedInPanic(node: SilentNode, fresh: readonly Report[]): boolean {
+  const running = new Set(fresh.flatMap(({ addresses }) => addresses.map(({ address }) => address)));
+  return listPools(fresh).some((pool) => {
+    const used = pool.filter(({ health, config }) => health?.state === 'down' && (config?.weight ?? 0) > 0);
+    return used.some((server) => isOwn(node, server)) && used.some(({ address }) => running.has(address));
+  });
+}
+
+/**
+ * Whether clients may still reach a node whose agent is silent, judging by its `last` report, by the `fresh` reports of
+ * the other nodes, and by the `stale` ones of those that are silent too. In doubt they may, because an agent can hang
+ * while the node's servers go on.
+ */
+export function mayServe(
+  node: SilentNode,
+  last: Report | null,
+  fresh: readonly Report[],
+  stale: readonly Report[] = [],
+): boolean {
   if (node.isInMaintenance) return false;
-  const servers = fresh
-    .flatMap(({ virtualServices }) => virtualServices)
-    .flatMap(({ realServers }) => realServers)
-    .filter((server) => node.addresses.some(({ address }) => address === server.address));
-  const passing = servers.filter(({ health }) => health?.state === 'up');
-  if (passing.some(hasClients)) return true;
+  const servers = listServers(node, fresh);
+  const passing = servers.filter(isPassing);
+  // A director goes on forwarding while its own agent is silent.
+  const lastPassing = servers.length === 0 ? listServers(node, stale).filter(isPassing) : passing;
+  if (lastPassing.some(hasClients) || isUsedInPanic(node, fresh)) return true;
   if (last === null) return false;
   const heartbeats = fresh
     .flatMap(({ arbiter }) => arbiter?.heartbeats ?? [])

@@ -19,7 +19,8 @@ const LISTENING_MS = 12_000;
  * During this time the operation shows which node it is waiting for.
  */
 const PATIENCE_MS = 20_000;
-const OWNER_NOTE = 'This has to wait for a server that does not answer.';
+/** The owner also reads this after the operation has ended. */
+const OWNER_NOTE = 'A server did not answer, which has delayed this.';
 
 /** A configuration document that an operation sent to a node. */
 export interface SentDocument {
