@@ -45,13 +45,14 @@ describe('buildCheck', () => {
 
 describe('toCheckDraft', () => {
   it.each([
-    [{ requireReply: false }, null],
-    [{ requireReply: true, send: 'ping' }, null],
-    [{ requireReply: false, send: 'ping' }, false],
-    [{ requireReply: true }, true],
-  ])('lets the manager decide whether UDP needs a reply, unless %o differs from its choice', (stored, sent) => {
+    [{ requireReply: false }, { expect: 'pong' }, true],
+    [{ requireReply: true, send: 'ping' }, {}, false],
+    [{ requireReply: false, send: 'ping' }, { expect: 'pong' }, false],
+    [{ requireReply: true }, {}, true],
+  ])('lets the need for a UDP reply follow the texts, unless %o was chosen on purpose', (stored, fields, sent) => {
     const draft = toCheckDraft({ kind: 'udp', send: '', expect: null, ...stored });
-    expect(buildCheck({ ...draft, fields: { expect: 'pong' } })).toHaveProperty('requireReply', sent);
+    expect(buildCheck(draft)).toHaveProperty('requireReply', stored.requireReply);
+    expect(buildCheck({ ...draft, fields })).toHaveProperty('requireReply', sent);
   });
 
   it('shows line breaks as escapes, which become line breaks again', () => {

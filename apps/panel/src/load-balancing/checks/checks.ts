@@ -82,11 +82,12 @@ export function toCheckDraft(check: Check): CheckDraft {
   };
 }
 
+const hasText = (...texts: unknown[]): boolean => texts.some((text) => typeof text === 'string' && text !== '');
+
 /** The manager stores what it has chosen for `requireReply`. That choice must follow a later change of the texts. */
 function withAutomaticReply(check: Check): Check {
-  if (check.kind !== 'udp') return check;
-  const automatic = (check.send ?? '') !== '' || typeof check.expect === 'string';
-  return check.requireReply === automatic ? { ...check, requireReply: null } : check;
+  const isAutomatic = check.kind === 'udp' && check.requireReply === hasText(check.send, check.expect);
+  return isAutomatic ? { ...check, requireReply: null } : check;
 }
 
 /** The values besides the main fields. A check that gets another kind keeps those that both kinds have. */
@@ -124,6 +125,7 @@ export function buildCheck(draft: CheckDraft): Check | null {
     fall: Number(draft.fall),
     ...filled,
     ...withoutKey,
+    ...(kept['requireReply'] === null && { requireReply: hasText(fields.send, fields.expect) }),
   } as Check;
 }
 
