@@ -101,6 +101,11 @@ export const SPECIAL_FIELDS: Readonly<Record<string, SpecialFields>> = {
     ...fixed('kind', 'protocol', 'port', 'family', 'mark'),
     'spec.address': one('198.51.100.83', FIXED),
     'spec.addresses': one(['198.51.100.82', '198.51.100.83'], { sample: 'ranges' }),
+    createAddress: one(true, {
+      sample: 'ranges',
+      along: { 'spec.addresses': ['198.51.100.98'] },
+      derived: ['spec.address'],
+    }),
     'spec.ports': one(['tcp/7000-7010'], { sample: 'ranges' }),
   },
   'real-server': {
@@ -118,6 +123,7 @@ export const SPECIAL_FIELDS: Readonly<Record<string, SpecialFields>> = {
     'spec.account': { values: ['other', null], derived: ['spec.limits'] },
     'spec.store': one('spare', FIXED),
     'spec.virtualIp': one('198.51.100.83'),
+    createAddress: one(true, { along: { 'spec.virtualIp': '198.51.100.99' } }),
     'spec.domains': one(['blog.example', 'news.example']),
     'spec.requestSettings.canonicalHost': one('www.blog.example'),
     ...together('spec.certificate', { ...PAIR, redirect: true }),

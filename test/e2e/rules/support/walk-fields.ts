@@ -87,7 +87,8 @@ async function tryField(trial: Trial): Promise<void> {
     await expectRepair(trial, change, before);
   } finally {
     const restore = `/revisions/${before.revision}/restore`;
-    await (subject.hasHistory ? admin.post(restore, {}) : admin.patch(change.path, change.reverse));
+    if (subject.hasHistory) await admin.post(restore, {});
+    if (!subject.hasHistory || special.keptByUndo !== undefined) await admin.patch(change.path, change.reverse);
   }
 }
 

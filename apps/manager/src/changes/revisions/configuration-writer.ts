@@ -2,10 +2,13 @@ import { Injectable } from '@nestjs/common';
 import { DomainError } from '#libs/errors';
 import type { EntityManager } from 'typeorm';
 import { rowsOf } from '../../platform/database/rows-of.js';
+import { sqlStateOf } from '../../platform/database/sql-state.js';
 import { ConfigurationHistory } from '../model/configuration-history.js';
 import { type ConfigurationTable, ConfigurationTables, type RestoreCorrection } from '../model/configuration-tables.js';
 import { keepKernelForms } from './kernel-forms.js';
 import { keyOfObject, labelOf, type ConfigurationObject } from '../model/revision.js';
+
+const FOREIGN_KEY_VIOLATION = '23503';
 
 /** The desired state of an object. A null `body` means that the object should not exist. */
 export interface WantedObject extends Omit<ConfigurationObject, 'body'> {
@@ -40,8 +43,12 @@ export class ConfigurationWriter {
     for (const { guardRestore } of this.tables.list()) if (guardRestore) corrections.push(await guardRestore(tx));
     const notes: (string | null)[] = await this.describeUnrestored(tx, wanted);
     const leftOut: WantedObject[] = [];
-    for (const table of [...this.tables.list()].reverse()) await this.remove(tx, table, wanted);
+    // Removals come first, so that their names are free. But a row can go only after those that stay have stopped using it.
+    const inUse: ConfigurationTable[] = [];
+    for (const table of this.tables.list().toReversed())
+      if (!(await this.removeIfUnused(tx, table, wanted))) inUse.push(table);
     for (const table of this.tables.list()) leftOut.push(...(await this.put(tx, table, wanted)));
+    for (const table of inUse) await this.remove(tx, table, wanted);
     await keepKernelForms(tx);
     for (const correct of corrections) notes.push(await correct());
     return { leftOut, notes: notes.filter((note) => note !== null) };
@@ -57,6 +64,22 @@ export class ConfigurationWriter {
       const isKept = body !== null && now !== undefined && unrestored.some((column) => now[column] !== body[column]);
       return isKept && describeUnrestored !== undefined ? [describeUnrestored(name)] : [];
     });
+  }
+
+  /** Returns false, and removes nothing, if another row refers to one of the rows. */
+  private async removeIfUnused(
+    tx: EntityManager,
+    table: ConfigurationTable,
+    wanted: readonly WantedObject[],
+  ): Promise<boolean> {
+    if (!wanted.some(({ type, body }) => type === table.type && body === null)) return true;
+    try {
+      await tx.transaction((inner) => this.remove(inner, table, wanted));
+      return true;
+    } catch (error) {
+      if (sqlStateOf(error) === FOREIGN_KEY_VIOLATION) return false;
+      throw error;
+    }
   }
 
   private async remove(
