@@ -124,8 +124,8 @@ describe('the limits of databases', () => {
     expect(await addAndRead('chosen', { quotaMegabytes: 80 })).toMatchObject({ quotaMegabytes: 80 });
     const id = await requireAccepted(add(site.owner, 'whole'));
     await requireAccepted(site.owner.delete(`/databases/${id}`, ANY));
-    expect((await add(site.owner, 'rest', { quotaMegabytes: 277 })).status).toBe(403);
-    expect(await addAndRead('rest')).toMatchObject({ quotaMegabytes: 276 });
+    expect((await add(site.owner, 'rest', { quotaMegabytes: 327 })).status).toBe(403);
+    expect(await addAndRead('rest')).toMatchObject({ quotaMegabytes: 326 });
     expect(problemOf(await add(site.owner, 'more')).detail).toContain('1500 MiB');
     await requireAccepted(add(admin, 'more', { quotaMegabytes: 9000 }));
     expect(await addAndRead('whole')).toMatchObject({ quotaMegabytes: 1024 });
