@@ -67,7 +67,9 @@ export class WalkedCluster {
     await using page = await this.browser.newPage({ baseURL, reducedMotion: 'reduce' });
     page.setDefaultTimeout(PATIENCE_MS);
     await logInAs(page, user, PASSWORD);
+    // An owner is led to their site after the login, which could otherwise replace the walk's first page.
     await page.locator('.masthead-end').waitFor();
+    await page.locator('main h1').first().waitFor();
     // Painting would take most of the CPU time.
     await page.evaluate(`document.documentElement.style.opacity = 0`);
 
