@@ -482,7 +482,7 @@ describe('the backups of a site', () => {
     });
     await cli('backups restore shop 2026-12-20');
     const observations = manager.app.get(ObservationStore, { strict: false });
-    // The three minutes pass as soon as the node has reported on the document that reopens the site.
+    // Backdate the step to skip its three-minute time limit, once the node has reported that it cannot serve the site.
     const hurry = `WITH hurried AS (UPDATE site_restore SET progress = progress || '{"begunAt": "2020-01-01T00:00:00Z"}'
       WHERE is_open AND progress -> 'steps' ->> 0 = 'release' AND (progress -> 'awaited' ->> $1)::int <= $2 RETURNING 1)
       TABLE hurried`;

@@ -53,7 +53,7 @@ export class FaultPlay {
     private readonly mailServer: MailServer,
   ) {}
 
-  /** Takes over the cluster's nodes and watches for good. */
+  /** Replaces the cluster's nodes with simulated ones, and stops the manager's alarm loops. Neither is undone. */
   static async start(sample: SampleCluster): Promise<FaultPlay> {
     await addDedicatedNodes(sample);
     const { admin, manager } = sample.cluster;

@@ -43,7 +43,8 @@ export class ConfigurationWriter {
     for (const { guardRestore } of this.tables.list()) if (guardRestore) corrections.push(await guardRestore(tx));
     const notes: (string | null)[] = await this.describeUnrestored(tx, wanted);
     const leftOut: WantedObject[] = [];
-    // Removals come first, so that their names are free. But a row can go only after those that stay have stopped using it.
+    // Delete rows first, so that restored rows can have their names. If another row still refers to one, as a service
+    // does to its address, delete it last, when that reference has been restored.
     const inUse: ConfigurationTable[] = [];
     for (const table of this.tables.list().toReversed())
       if (!(await this.removeIfUnused(tx, table, wanted))) inUse.push(table);

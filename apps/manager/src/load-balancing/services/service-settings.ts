@@ -150,8 +150,8 @@ export class ServiceSettings {
 }
 
 /**
- * Lists the checks from which an omitted secret is taken. Those that the service would have without the patch come first,
- * because a form shows the checks of a newly chosen policy.
+ * A patch may omit a check's secret, which is then copied from the first stored check with the same name and kind. This
+ * lists those checks: `next` has the service's own or those of its new policy, and `present` those that it had so far.
  */
 function joinChecks(next: Checked, present: Checked): Checked {
   return {

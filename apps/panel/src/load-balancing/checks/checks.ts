@@ -84,7 +84,10 @@ export function toCheckDraft(check: Check): CheckDraft {
 
 const hasText = (...texts: unknown[]): boolean => texts.some((text) => typeof text === 'string' && text !== '');
 
-/** The manager stores what it has chosen for `requireReply`. That choice must follow a later change of the texts. */
+/**
+ * By default, a UDP check needs a reply only if it sends or expects a text, but the manager stores that as true or false.
+ * Shows such a value as the default again, so that it follows when the user adds or removes a text.
+ */
 function withAutomaticReply(check: Check): Check {
   const isAutomatic = check.kind === 'udp' && check.requireReply === hasText(check.send, check.expect);
   return isAutomatic ? { ...check, requireReply: null } : check;

@@ -67,8 +67,9 @@ export class WalkedCluster {
     await using page = await this.browser.newPage({ baseURL, reducedMotion: 'reduce' });
     page.setDefaultTimeout(PATIENCE_MS);
     await logInAs(page, user, PASSWORD);
-    // An owner is led to their site after the login, which could otherwise replace the walk's first page.
     await page.locator('.masthead-end').waitFor();
+    // After the login, the panel redirects a customer to their only site. Wait for that page, or the redirect could
+    // navigate away from the first page whose buttons are to be pressed.
     await page.locator('main h1').first().waitFor();
     // Painting would take most of the CPU time.
     await page.evaluate(`document.documentElement.style.opacity = 0`);

@@ -19,7 +19,7 @@ const LISTENING_MS = 12_000;
  * During this time the operation shows which node it is waiting for.
  */
 const PATIENCE_MS = 20_000;
-/** The owner also reads this after the operation has ended. */
+/** This stays in the site's activity list after the operation has ended, so it must still be true then. */
 const OWNER_NOTE = 'A server did not answer, which has delayed this.';
 
 /** A configuration document that an operation sent to a node. */
