@@ -76,7 +76,8 @@ export class DatabasesPart implements MachinePart {
     // After a restart of the agent, the writer roles must be resumed without delay.
     const patienceMs = this.machineId === null ? 0 : PATIENCE_MS;
     this.machineId = document?.machineId ?? '';
-    // Former passwords and rights work until the server has applied a change of its users, so a delay must fail it.
+    // Old passwords and rights keep working until the server has applied a change of its users. `isReload` makes the
+    // operation fail if that takes too long, instead of succeeding with a warning.
     const isReload = [...this.services.values()].some((service) => service.servesOtherUsers(servers.get(service.id)));
     const changed = [...this.services.values()].filter((service) => service.configure(servers.get(service.id) ?? null));
     let isApplied = false;
