@@ -84,6 +84,23 @@ describe('simulated writer roles', () => {
     expect(gapMs).toBeLessThan(21_500);
   });
 
+  it('divides that gap into steps, and reports it as complete only when clients are served', async () => {
+    const readMove = async (...lines: string[]) =>
+      (await simulate(['role web on=a,s', 'wait 3', 'set a ill', 'set s warming', 'wait 20', ...lines])).agents
+        .get('s')
+        ?.elector.report()[0]?.switches[0];
+    expect(await readMove()).toMatchObject({ isMeasuring: true });
+    const { isMeasuring, gapMs, steps = [] } = (await readMove('repair s', 'wait 1')) ?? {};
+    expect(isMeasuring).toBeUndefined();
+    expect(steps.map(({ title }) => title)).toEqual(['Detect the fault, and stop', 'Start the services', 'Warm up']);
+    expect(steps.reduce((sum, { ms }) => sum + ms, 0)).toBeCloseTo(gapMs ?? 0, -1);
+  });
+
+  it("tells a holder's driver once that a standby's lease has expired", async () => {
+    const { log } = await simulate(['role database on=a,s', 'wait 5', 'off s', 'wait 30']);
+    expect(log.filter((line) => line.includes('a database stops waiting for s'))).toHaveLength(1);
+  });
+
   it('predicts which roles are lost with the majority of the voters', async () => {
     const { roles } = await simulate(['role web on=a,s']);
     const voters = ['a', 's', 'witness'].map((machineId) => ({ machineId, isAlive: machineId !== 'witness' }));

@@ -1,4 +1,4 @@
-import type { LoneGround, RoleSwitch, WriterRole } from '#libs/contracts';
+import type { LoneGround, RoleCandidate, RoleSwitch, WriterRole } from '#libs/contracts';
 
 export interface Clock {
   now(): Date;
@@ -80,6 +80,8 @@ export interface Term {
   readonly epoch: number;
   /** Why this node won the role. */
   readonly cause?: RoleSwitch['cause'];
+  /** True if the former holder's lease expired while it held the role. It may be dead, or only cut off. */
+  readonly isAfterExpiry?: boolean;
   /** The record at the moment when the role was won or resumed. */
   readonly record: string | null;
   /**
@@ -87,6 +89,8 @@ export interface Term {
    * must not be interrupted.
    */
   readonly isResumed?: boolean;
+  /** Ends a step of `activate`, for the failover history. The title says what was done, such as `Mount the store`. */
+  readonly finishStep?: (title: string) => void;
   /** Resolves only if the arbiter stored the record during this term. */
   writeRecord(record: string): Promise<void>;
   /** Aborted as soon as the term has ended, its lease is in doubt, or this process leaves it to the next agent. */
@@ -120,6 +124,16 @@ export interface RoleDriver {
    * such work. Unlike the other calls, this one can come at any time.
    */
   describeBacklog?: ((role: WriterRole) => string | null) | undefined;
+  /**
+   * Polled after the gate has opened, beside the other calls, until it returns null. Names the step that clients still
+   * wait for, so that the failover history shows their whole pause.
+   */
+  findClientWait?: ((role: WriterRole) => Promise<string | null>) | undefined;
+  /**
+   * Called once on the holder, beside the other calls, when the lease of another candidate has ended. Writes need not
+   * wait for that node until the service's own timeout. A rejection is ignored.
+   */
+  dropStandby?: ((role: WriterRole, standby: RoleCandidate) => Promise<void>) | undefined;
   /** Called after the gate has shut. The role is released to other nodes once this resolves. */
   deactivate(role: WriterRole): Promise<void>;
   /** Called instead of `deactivate` when the role is no longer in this node's document. */

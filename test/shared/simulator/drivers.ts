@@ -25,6 +25,7 @@ export function identityDriver(world: Surroundings, machine: Machine, clock: Clo
   return {
     standBy: () => check('unready'),
     serve: () => check('ill'),
+    findClientWait: () => Promise.resolve(faults.warming > 0 ? 'Warm up' : null),
     activate: async (role, term) => {
       world.invariants.writes(machine, role.id, term);
       if (term.isResumed === true) {
@@ -52,6 +53,10 @@ export function databaseDriver(world: Surroundings, machine: Machine, clock: Clo
   const isBehind = ({ faults }: Machine): boolean => faults.behind > 0;
   return {
     ...services,
+    dropStandby: (role, { name }) => {
+      world.writeLog(`${machine.name} ${role.name} stops waiting for ${name}`);
+      return Promise.resolve();
+    },
     prepareHandover: async () => {
       await clock.sleep(100);
       return [...world.machines.values()].some(isBehind) ? 'The standby is behind.' : null;

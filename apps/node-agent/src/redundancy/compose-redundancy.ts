@@ -13,7 +13,7 @@ import { LoadClient } from '../load-balancing/load/load-client.js';
 import type { MachinePart } from '../machine-state/part.js';
 import type { EffectSink } from '../machine-state/pending-effects.js';
 import type { OwnAddress } from '../machine/machine-facts.js';
-import { answersPing } from '../shared/answers-ping.js';
+import { answersPing, answersPingAtOnce } from '../shared/answers-ping.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { StateDirectory } from '../shared/state-directory.js';
@@ -131,6 +131,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     baseAddresses,
     machineId,
     heartbeats: () => heartbeats.report(),
+    isReachable: (address) => answersPingAtOnce(context.dialer, address),
     nodesWithoutLink: (role) => roles.nodesWithoutLink(role),
     isAssigned: (address) =>
       context.ownAddresses().some((one) => one.device !== 'lo' && canonicalAddress(one.address) === address),
@@ -165,7 +166,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     heartbeats,
     gaps,
     effects: context.effects,
-    leadElsewhere: (holderIds) => arbiter.leadElsewhere(holderIds),
+    leadElsewhere: (avoidedIds) => arbiter.leadElsewhere(avoidedIds),
     noteFile: new RestartNoteFile(folder, context.bootId, clock),
     makeElector: (ownId, restartNote) =>
       new RoleElector({
@@ -185,6 +186,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
         hasNoLink: (role) => checks.hasNoLink(role),
         unservedMs: ({ kind }) => (kind === 'manager' ? managerPair.driver.unservedMs() : null),
         gapMs: (role) => gaps.measureGapMs(role),
+        onMeasured: onChange,
         onEvent: ({ role, state, epoch, reason }) => {
           log.info('a role changed its state', { role: role.name, state, epoch, reason });
           onChange();

@@ -97,6 +97,9 @@ export const confirmTermsRequest = z.object({ holderId: id, terms: z.array(termT
 /** Has one value for each term of the request. */
 export const confirmTermsAnswer = z.object({ confirmed: z.array(z.boolean()) });
 
+/** One part of the pause during a move. The title is for people. */
+const switchStep = z.object({ title: line(100), ms: z.int().min(0) });
+
 /** A move of a role to the reporting node. */
 export const roleSwitch = z.object({
   epoch: z.int().min(1),
@@ -105,8 +108,12 @@ export const roleSwitch = z.object({
   /** Set, with the cause `failure`, if the previous holder's agent was stopped, for example by a reboot. */
   isAfterStop: z.boolean().optional(),
   at: instant,
-  /** For how long the role was not served. It grows while the services are still starting. Null if not measured. */
+  /** For how long clients were not served. Null if not measured. */
   gapMs: z.int().min(0).nullable(),
+  /** What took that time, in order. */
+  steps: z.array(switchStep).max(16).optional(),
+  /** Set while the addresses answer, but clients still wait for the services. `gapMs` and `steps` grow afterwards. */
+  isMeasuring: z.boolean().optional(),
   /** Set if this node was the only voter at the time. */
   aloneBy: z.enum(LONE_GROUNDS).optional(),
 });
@@ -139,5 +146,6 @@ export type RoleCandidate = z.infer<typeof roleCandidate>;
 export type WriterRole = z.infer<typeof writerRole>;
 export type WriterRolesSection = z.infer<typeof writerRolesSection>;
 export type TermToConfirm = z.infer<typeof termToConfirm>;
+export type SwitchStep = z.infer<typeof switchStep>;
 export type RoleSwitch = z.infer<typeof roleSwitch>;
 export type ObservedWriterRole = z.infer<typeof observedWriterRole>;

@@ -130,7 +130,7 @@ export class ClaimWriter {
     freshEpoch: number | undefined,
     claim: Claim,
   ): void {
-    const { store, clock } = this.options;
+    const { clock } = this.options;
     const roleId = runner.role.id;
     if (!runner.isReady() || !claim.holds.some((hold) => hold.roleId === roleId)) return;
     const { epoch, record } = clusterState.viewOf(roleId);
@@ -142,7 +142,7 @@ export class ClaimWriter {
       session: this.session,
       beganMs: clock.monotonicMs(),
     };
-    runner.begin(new HeldTerm(store, won));
+    runner.begin(new HeldTerm(this.options, won));
   }
 }
 

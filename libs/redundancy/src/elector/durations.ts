@@ -1,3 +1,4 @@
+import type { SwitchStep } from '#libs/contracts';
 import type { Clock } from '../ports.js';
 
 /** Measures on the monotonic clock how long a value has stayed the same. */
@@ -30,5 +31,25 @@ export class Deadlines {
   isAhead(until: string | null): boolean {
     if (until === null || Date.parse(until) <= this.clock.now().getTime()) return false;
     return this.clock.monotonicMs() < (this.endsMs.get(until) ?? Infinity);
+  }
+}
+
+/** Times the steps of a role's start. Each step begins when the one before it has finished. */
+export class StepTimer {
+  private readonly steps: SwitchStep[] = [];
+
+  constructor(
+    private readonly clock: Pick<Clock, 'monotonicMs'>,
+    public finishedMs: number,
+  ) {}
+
+  finish(title: string): void {
+    const nowMs = this.clock.monotonicMs();
+    this.steps.push({ title, ms: Math.round(nowMs - this.finishedMs) });
+    this.finishedMs = nowMs;
+  }
+
+  list(): SwitchStep[] {
+    return [...this.steps];
   }
 }

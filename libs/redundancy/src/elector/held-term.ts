@@ -2,9 +2,13 @@ import type { Confirmations } from '../failsafe/confirmations.js';
 import type { Win } from '../state/cluster-state.js';
 import type { NotedTerm } from '../state/restart-note.js';
 import { writeRecord } from '../state/write-record.js';
-import type { LeaseStore, Term } from '../ports.js';
+import type { Term } from '../ports.js';
+import { StepTimer } from './durations.js';
+import type { ElectorOptions } from './options.js';
 import type { PlannedMove } from './planned-move.js';
 import type { Session } from './session.js';
+
+type Ports = Pick<ElectorOptions, 'store' | 'clock'>;
 
 interface Won {
   readonly roleId: string;
@@ -41,19 +45,23 @@ export class HeldTerm {
   killing: Promise<void> | null = null;
   killFailedMs = -Infinity;
   isKilled = false;
+  readonly steps: StepTimer;
   private readonly abort = new AbortController();
   private writes: Promise<unknown> = Promise.resolve();
 
   constructor(
-    store: LeaseStore,
+    { store, clock }: Ports,
     readonly won: Won,
   ) {
     const { roleId, epoch, record, session } = won;
+    this.steps = new StepTimer(clock, won.beganMs);
     this.term = {
       epoch,
       record,
       cause: won.win.cause,
+      isAfterExpiry: won.win.isAfterExpiry === true,
       signal: this.abort.signal,
+      finishStep: (title) => this.steps.finish(title),
       writeRecord: (next) => {
         const written = this.writes.then(() => {
           this.abort.signal.throwIfAborted();
@@ -65,8 +73,8 @@ export class HeldTerm {
     };
   }
 
-  static inherit(store: LeaseStore, session: Session, { addresses, ...won }: NotedTerm): HeldTerm {
-    const heldTerm = new HeldTerm(store, { ...won, record: null, session });
+  static inherit(ports: Ports, session: Session, { addresses, ...won }: NotedTerm): HeldTerm {
+    const heldTerm = new HeldTerm(ports, { ...won, record: null, session });
     heldTerm.addresses = addresses.map(({ address }) => address);
     heldTerm.services = UNKNOWN_SERVICES;
     heldTerm.inheritedUntilMs = session.trustedUntilMs();

@@ -51,6 +51,8 @@ export interface ElectorOptions {
   readonly onInherit?: (role: WriterRole) => void;
   /** Must not throw. */
   readonly onEvent?: (event: ElectorEvent) => void;
+  /** Called when the report of a move has become complete. Must not throw. */
+  readonly onMeasured?: () => void;
   /** For how long the services on this holder have not served, even if that is no trouble yet; null if they serve. */
   readonly unservedMs?: (role: WriterRole) => number | null;
   /** Called just after the gate has opened. Returns for how long the role's address was unreachable. */

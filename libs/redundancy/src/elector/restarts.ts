@@ -45,7 +45,7 @@ export class Restarts {
     this.gates.inherit(addresses, this.nowMs() + note.lease.seconds * 1000);
     for (const term of note.terms) {
       const runner = this.runners().find(({ role }) => role.id === term.roleId);
-      runner?.inherit(HeldTerm.inherit(options.store, session, term), term);
+      runner?.inherit(HeldTerm.inherit(options, session, term), term);
     }
     return session;
   }

@@ -61,6 +61,8 @@ export class RoleElection {
   private readonly waiting: Stopwatch;
   private readonly troubled: Stopwatch;
   private readonly regularReady: Stopwatch;
+  /** The candidates that had a claim at the last poll. */
+  private claimantIds: readonly string[] = [];
   private preemptedAtEpoch: number | null = null;
   private reason = UNREACHABLE;
   private contested: string | null = null;
@@ -91,7 +93,8 @@ export class RoleElection {
     this.dampedUntil = isDamped ? new Date(last.atMs + dampedMs).toISOString() : null;
     this.contested = taken === undefined ? null : `The address ${taken.address} is still held for another role.`;
     this.reason = placeReason(snapshot, next, isDamped);
-    this.runner.gap.observe(snapshot);
+    this.runner.switchLog.observe(snapshot);
+    this.dropLostStandbys(poll.clusterState);
     const waitedMs = this.waiting.msAt([epoch, holderId, next?.machineId].join());
     const failsafe = this.failsafeRule(poll);
     if (this.runner.state === 'active') return { failsafe, offer: this.offer(snapshot, poll, isDamped) };
@@ -105,7 +108,7 @@ export class RoleElection {
   }
 
   report(arbiterFault: string | null): ObservedWriterRole {
-    const { role, state, since, view, switches, heldTerm, reason } = this.runner;
+    const { role, state, since, view, switchLog, heldTerm, reason } = this.runner;
     const fault = heldTerm === null && arbiterFault !== null ? `The arbiter is unreachable: ${arbiterFault}` : null;
     const abandoned = heldTerm === null && this.confirmer.isAbandoned(role) ? ABANDONED : null;
     const trouble = fault ?? this.runner.trouble() ?? abandoned ?? this.contested;
@@ -126,8 +129,19 @@ export class RoleElection {
       ...(delay === null ? {} : { delay: asLine(delay) }),
       reason: asLine(state === 'starting' || state === 'stopping' ? reason : settledReason),
       dampedUntil: this.dampedUntil,
-      switches,
+      switches: switchLog.switches,
     };
+  }
+
+  private dropLostStandbys(clusterState: ClusterState): void {
+    const [{ role, state }, formerIds] = [this.runner, this.claimantIds];
+    this.claimantIds = clusterState.listClaimantIds();
+    for (const candidate of state === 'active' ? role.candidates : []) {
+      const { machineId } = candidate;
+      const isLost = formerIds.includes(machineId) && !this.claimantIds.includes(machineId);
+      if (isLost && machineId !== this.options.machineId)
+        this.options.drivers[role.kind]?.dropStandby?.(role, candidate).catch(() => undefined);
+    }
   }
 
   /** A holder that was stopped while it was healthy can serve again sooner than a successor with a backlog. */
@@ -209,11 +223,14 @@ export class RoleElection {
       lastHolderId !== machineId &&
       (anchor === undefined ? rankOf(role, lastHolderId) === 'regular' : anchor.holderId === lastHolderId);
     const damping = last === undefined ? CALM : dampingAfter(last.damping, this.ageMs(last, epoch), hasPreferredFailed);
+    const isAfterStop = cause === 'failure' && clusterState.wasStopped(role.id);
+    const isClaimGone = lastHolderId !== null && clusterState.claimOf(lastHolderId) === undefined;
     return {
       machineId,
       fromMachineId: lastHolderId,
       cause,
-      ...(cause === 'failure' && clusterState.wasStopped(role.id) ? { isAfterStop: true } : {}),
+      ...(isAfterStop ? { isAfterStop } : {}),
+      ...(cause === 'failure' && !isAfterStop && isClaimGone ? { isAfterExpiry: true } : {}),
       atMs: clock.now().getTime(),
       offset: clusterState.offset,
       damping,

@@ -120,6 +120,11 @@ export class RoleElector {
     return this.gates.isInherited;
   }
 
+  /** The running nodes that are candidates for any role, also in other groups. */
+  listClaimantIds(): string[] {
+    return this.clusterState.listClaimantIds();
+  }
+
   /** The nodes that have reported that they have no link in the role's network. */
   nodesWithoutLink(roleId: string): string[] {
     return this.clusterState.nodesWithoutLink(roleId);

@@ -1,4 +1,4 @@
-import type { ObservedWriterRole, RoleSwitch, WriterRole } from '#libs/contracts';
+import type { ObservedWriterRole, WriterRole } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import { KILL_AFTER_MS } from '../decisions/lease-times.js';
 import { expiryReason, moveReason } from '../decisions/reasons.js';
@@ -10,7 +10,7 @@ import type { Gates } from './gates.js';
 import type { ElectorOptions } from './options.js';
 import { Pause } from './pause.js';
 import { describeWait } from './planned-move.js';
-import { ServiceGap } from './service-gap.js';
+import { SwitchLog } from './switch-log.js';
 import type { HeldTerm } from './held-term.js';
 
 export interface RunnerContext extends ElectorOptions {
@@ -40,7 +40,6 @@ const FIRST_REST_MS = 5000;
 const LONGEST_REST_MS = 60_000;
 const EARLY_ANNOUNCEMENTS = 3;
 const ANNOUNCEMENT_MS = 30_000;
-const SWITCHES_KEPT = 8;
 
 /** Calls the driver of one role, one call at a time. Lease renewals and the gate never wait for the driver. */
 export class RoleRunner {
@@ -48,7 +47,6 @@ export class RoleRunner {
   since: Date;
   /** The reason for the last change of state. */
   reason = '';
-  switches: RoleSwitch[] = [];
   heldTerm: HeldTerm | null = null;
   departure: Departure | null = null;
   isRunning = false;
@@ -68,7 +66,7 @@ export class RoleRunner {
   private failures = 0;
   private rest = { fromMs: 0, forMs: -Infinity, reason: '' };
   private announced = { addresses: '', times: 0, atMs: 0 };
-  readonly gap: ServiceGap;
+  readonly switchLog: SwitchLog;
   private readonly pause: Pause;
 
   constructor(
@@ -76,7 +74,7 @@ export class RoleRunner {
     public role: WriterRole,
   ) {
     this.since = context.clock.now();
-    this.gap = new ServiceGap(context);
+    this.switchLog = new SwitchLog(context);
     this.pause = new Pause(context.clock);
   }
 
@@ -124,7 +122,8 @@ export class RoleRunner {
 
   /** Holds a term of the previous agent process. The driver is not called before `resume`. */
   inherit(heldTerm: HeldTerm, { activeSince, switches }: NotedTerm): void {
-    [this.heldTerm, this.state, this.since, this.switches] = [heldTerm, 'active', new Date(activeSince), switches];
+    [this.heldTerm, this.state, this.since] = [heldTerm, 'active', new Date(activeSince)];
+    this.switchLog.inherit(switches);
     this.context.onInherit?.(this.role);
   }
 
@@ -140,7 +139,7 @@ export class RoleRunner {
   describeTerm(): NotedTerm | null {
     if (this.heldTerm === null || this.state !== 'active') return null;
     const { roleId, epoch, win, beganMs } = this.heldTerm.won;
-    const reported = { activeSince: this.since.toISOString(), switches: this.switches };
+    const reported = { activeSince: this.since.toISOString(), switches: this.switchLog.switches };
     return { roleId, epoch, win, beganMs, ...reported, addresses: this.openAddresses() };
   }
 
@@ -309,8 +308,6 @@ export class RoleRunner {
     });
     // A check that the end of the term has interrupted says nothing about the services.
     if (heldTerm.isOver()) return;
-    const [gapMs, latest] = [this.gap.extend(this.role), this.switches[0]];
-    if (gapMs !== null && latest !== undefined) this.switches = this.switches.with(0, { ...latest, gapMs });
     const gateTrouble = this.context.gates.troubleWith(this.role.addresses, 'open');
     this.lastCheck = gateTrouble === null ? { trouble, isFromDriver: trouble !== null } : { trouble: gateTrouble };
     if (this.lastCheck.trouble === null && this.heldMs() > LONGEST_REST_MS) this.failures = 0;
@@ -327,7 +324,7 @@ export class RoleRunner {
   }
 
   private async activate(heldTerm: HeldTerm): Promise<void> {
-    const { gates, clock, enforce } = this.context;
+    const { gates, enforce } = this.context;
     const aloneBy = this.context.aloneBy?.();
     await gates.arrange();
     enforce();
@@ -341,11 +338,7 @@ export class RoleRunner {
     if (this.state !== 'starting') return;
     this.lastCheck = { trouble: gates.troubleWith(role.addresses, 'open') };
     this.announce();
-    const { fromMachineId, cause, isAfterStop } = heldTerm.won.win;
-    const measured = { at: clock.now().toISOString(), gapMs: this.gap.measure(role, fromMachineId) };
-    const move = { epoch: heldTerm.won.epoch, fromMachineId, cause, isAfterStop, aloneBy };
-    this.switches = [{ ...move, ...measured }, ...this.switches];
-    this.switches.splice(SWITCHES_KEPT);
+    void this.switchLog.record(role, heldTerm, aloneBy);
     this.enter('active', heldTerm, 'The role has started.');
   }
 

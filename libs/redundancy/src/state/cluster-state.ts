@@ -33,6 +33,8 @@ export const win = z.object({
   cause,
   /** Set if the previous holder did not fail, but its agent was stopped. */
   isAfterStop: z.boolean().optional(),
+  /** Set if the previous holder's claim had expired. */
+  isAfterExpiry: z.boolean().optional(),
   atMs: z.number(),
   /** The epoch offset that applied when the role was won. */
   offset: z.int().default(0),
@@ -131,6 +133,10 @@ export class ClusterState {
   /** Returns the claim of the node's newest agent. The claim of a killed agent remains until its lease ends. */
   claimOf(machineId: string | undefined): Claim | undefined {
     return [...this.claims.values()].find((one) => one.machineId === machineId);
+  }
+
+  listClaimantIds(): string[] {
+    return [...this.claims.values()].map(({ machineId }) => machineId);
   }
 
   nodesWithoutLink(roleId: string): string[] {

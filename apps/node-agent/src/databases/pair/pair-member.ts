@@ -97,6 +97,7 @@ export class PairMember {
       if (mayLoseWrites(this.getPair())) status = await this.skipUnapplied(wanted, term);
       else if (isCurrentStandby) throw new Error('The standby could not apply all writes that it has received.');
     }
+    term.finishStep?.('Apply the received writes');
     const secret = record?.secret ?? randomBytes(16).toString('hex');
     const isUninterrupted = record?.epoch === term.epoch && !status.isReadOnly;
     const standbyRunId = isUninterrupted ? record.standbyRunId : null;
@@ -107,6 +108,7 @@ export class PairMember {
       secret,
     });
     if (!isUninterrupted) await this.openForWrites(wanted, synchrony);
+    term.finishStep?.('Open MariaDB for writes');
     this.synchrony = synchrony;
     this.progress.latest = null;
   }

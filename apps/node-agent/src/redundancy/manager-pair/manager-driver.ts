@@ -108,11 +108,13 @@ export class ManagerDriver implements RoleDriver {
       await machine.database.installCertificates(pair.member, pair.partner.machineId);
       // Promote before the record changes: if the promotion fails, the previous holder can still return.
       await machine.promote();
+      term.finishStep?.('Promote PostgreSQL');
       await machine.publishFiles();
       const synchrony = new Synchrony(machine.database, pair.member.machineId, term, this.clock);
       await synchrony.release();
       await machine.state.change({ standbyName: null });
       await machine.writeOrder('active', term.epoch);
+      term.finishStep?.('Record the new primary');
       this.synchrony = synchrony;
       this.managerDueAtMs = this.clock.monotonicMs() + PATIENCE_MS.start;
       this.unservedSinceMs = this.clock.monotonicMs();
@@ -144,6 +146,16 @@ export class ManagerDriver implements RoleDriver {
 
   async prepareHandover(): Promise<string | null> {
     return (await this.synchrony?.describeReplayLag()) ?? null;
+  }
+
+  dropStandby(): Promise<void> {
+    return this.mutex.run(async () => {
+      if (!this.isPaused && this.synchrony?.isProtected() === true) await this.synchrony.dropStandby();
+    });
+  }
+
+  async findClientWait(): Promise<string | null> {
+    return (await this.machine.manager.readiness())?.status === 'ready' ? null : 'Start the manager';
   }
 
   /** For how long the holder's manager has not been ready; null if it was ready at the last check. */

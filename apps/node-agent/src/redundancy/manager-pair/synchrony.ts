@@ -49,6 +49,14 @@ export class Synchrony {
     await this.run();
   }
 
+  /** Also ends the standby's connection, because the next step would take it for a sign of life. */
+  async dropStandby(): Promise<void> {
+    await this.release();
+    await this.query(
+      `SELECT pg_terminate_backend(pid) FROM pg_stat_replication WHERE application_name = '${this.name}'`,
+    );
+  }
+
   async step(): Promise<void> {
     await this.run();
     // The WAL writer is started again after every crash recovery, also when the postmaster itself survives.

@@ -1,8 +1,8 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { expect, it } from 'vitest';
-import type { WriterRole } from '#libs/contracts';
+import { expect, it, vi } from 'vitest';
+import type { RoleCandidate, WriterRole } from '#libs/contracts';
 import type { RoleDriver, Term } from '#libs/redundancy';
-import { SegmentChecks } from './segment-checks.js';
+import { SegmentChecks, type SegmentChecksOptions } from './segment-checks.js';
 
 const [LAN, CABLE, GATEWAY, ALIAS] = ['10.0.0.2', '10.0.1.2', '10.0.0.254', '10.0.0.50'];
 const ROLE = { addresses: [{ address: ALIAS }], candidates: [{ machineId: 'a' }] } as WriterRole;
@@ -41,6 +41,7 @@ it.each<[string, Partial<typeof WELL>, string]>([
         isHeard: pings.includes(address),
         since: '',
       })),
+    isReachable: () => Promise.resolve(true),
     machineId: () => 'a',
     nodesWithoutLink: () => withoutLink,
     isAssigned: () => false,
@@ -64,6 +65,7 @@ it.each([
     network: { probeNeighbour: () => Promise.resolve(null), routeTo: () => Promise.resolve(null) },
     baseAddresses: () => [{ device: 'eth0', address: '10.0.0.1', prefixLength: 24, mac: null }],
     heartbeats: () => [],
+    isReachable: () => Promise.resolve(true),
     machineId: () => 'a',
     nodesWithoutLink: () => [],
     isAssigned: () => isAssigned,
@@ -75,4 +77,15 @@ it.each([
   });
   const serving = { serve: () => Promise.resolve(null) } as unknown as RoleDriver;
   expect(await checks.around(serving).serve(ROLE, {} as Term)).toBe(trouble);
+});
+
+it.each([
+  ['is silent', [], 1],
+  ['answers on one cable', [CABLE], 0],
+])('drops a standby without a lease only if it is dead: it %s', async (_case, pings: string[], drops) => {
+  const dropStandby = vi.fn(() => Promise.resolve());
+  const isReachable = (address: string) => Promise.resolve(pings.includes(address));
+  const driver = new SegmentChecks({ isReachable } as SegmentChecksOptions).around({ ...READY, dropStandby });
+  await driver.dropStandby?.(ROLE, { addresses: [LAN, CABLE] } as RoleCandidate);
+  expect(dropStandby).toHaveBeenCalledTimes(drops);
 });
