@@ -13888,6 +13888,10 @@ export interface components {
             /** @description The ID of the voter that is still running and is to continue alone. */
             nodeId: string;
         };
+        SwitchStepView: {
+            ms: number;
+            title: string;
+        };
         RoleSwitchView: {
             /**
              * @description For `virtual-ips`, the epoch is 0, `roleName` names the addresses, and `roleId` is only useful as a filter.
@@ -13920,11 +13924,12 @@ export interface components {
             confirmedBy: string | null;
             /**
              * @description The length of the outage. For a writer role, it is measured from the last time that the role's address answered on
-             *     the previous holder until the address was unblocked on the new holder. For virtual IPs, it is measured from the
-             *     previous director's last VRRP advert until the new director announced the addresses. Null if the outage was not
-             *     measured.
+             *     the previous holder until the new holder served clients. For virtual IPs, it is measured from the previous
+             *     director's last VRRP advert until the new director announced the addresses. Null if the outage was not measured.
              */
             gapMs: number | null;
+            /** @description What a writer role's move spent its time on, in order. Absent for virtual IPs, and for moves before release 0.5. */
+            steps?: components["schemas"]["SwitchStepView"][];
             /** @description The number of established connections that the new director knew; null if unknown. */
             connectionsKept: number | null;
             /**
@@ -13997,6 +14002,8 @@ export interface components {
             at: string;
             /** @description Why the drill failed; null if the role moved to the other node and back. */
             failure: string | null;
+            /** @description The longer of the two pauses that clients saw. Absent if it was not measured. */
+            gapMs?: number;
         };
         RoleTieView: {
             roleId: string;

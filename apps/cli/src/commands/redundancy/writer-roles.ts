@@ -49,6 +49,13 @@ const SWITCHES: readonly Column<Schemas['RoleSwitchView']>[] = [
     cell: ({ decidedBy, confirmedBy }) => (confirmedBy ? `${decidedBy} by ${confirmedBy}` : decidedBy),
   },
 ];
+type StepRow = Schemas['SwitchStepView'] & Pick<Schemas['RoleSwitchView'], 'at' | 'roleName'>;
+const STEPS: readonly Column<StepRow>[] = [
+  { heading: 'AT', cell: ({ at }) => at },
+  { heading: 'ROLE', cell: ({ roleName }) => roleName },
+  { heading: 'MS', cell: ({ ms }) => ms },
+  { heading: 'STEP', cell: ({ title }) => title },
+];
 const MOVES = [
   ['handover', 'switch a role over to another node; --dry-run shows any obstacles or the expected downtime'],
   ['drill', 'test failover by switching a role to another node and back'],
@@ -76,6 +83,9 @@ export const asTimed = (command: Command, most: string): Command =>
   asChange(command)
     .requiredOption('--for <time>', `duration, such as 30m or 4h; at most ${most}`, minutes)
     .requiredOption('--reason <text>', 'the reason, shown to other users');
+
+const listSteps = ({ at, roleName, steps = [] }: Schemas['RoleSwitchView']): StepRow[] =>
+  steps.map(({ title, ms }) => ({ at, roleName, title, ms }));
 
 const rolePages =
   (session: Session) =>
@@ -111,13 +121,18 @@ export function addWriterRoles(noun: Command, sessionOf: SessionOf): void {
     .command('history [role]')
     .description('list past failovers and switchovers of roles and virtual IPs, with downtime and lost connections')
     .option('--limit <count>', 'maximum number of results', '20')
-    .action(async (role: string | undefined, options: { limit: string }, command: Command) => {
-      const session = sessionOf(command);
-      const only = role === undefined ? {} : { roleId: await roleIdOf(session, role) };
-      const page = (query: ListQuery) =>
-        session.api.GET('/api/v1/redundancy/switches', { params: { query: { ...query, ...only } } });
-      session.printer.list(await listAll(page, options), SWITCHES);
-    });
+    .option('--steps', 'list the steps of each move of a role, with their durations')
+    .action(
+      async (role: string | undefined, { steps, ...options }: { limit: string; steps?: true }, command: Command) => {
+        const session = sessionOf(command);
+        const only = role === undefined ? {} : { roleId: await roleIdOf(session, role) };
+        const page = (query: ListQuery) =>
+          session.api.GET('/api/v1/redundancy/switches', { params: { query: { ...query, ...only } } });
+        const moves = await listAll(page, options);
+        if (steps === true) session.printer.table(moves, moves.items.flatMap(listSteps), STEPS);
+        else session.printer.list(moves, SWITCHES);
+      },
+    );
 
   for (const [verb, about] of MOVES) {
     asChange(noun.command(`${verb} <role> [node]`))

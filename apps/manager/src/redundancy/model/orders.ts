@@ -9,6 +9,8 @@ export interface Move {
   /** The node that a drill returns the role to; null if no further handover follows. */
   readonly back: RoleNodeView | null;
   readonly isDrill: boolean;
+  /** The pause that clients saw in the first half of a drill. */
+  readonly gapMs?: number;
   readonly orderedAt: string;
   readonly by: string;
   /** Null until the transaction that orders the move has created the operation. */

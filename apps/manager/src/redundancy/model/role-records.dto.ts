@@ -27,6 +27,17 @@ export class RoleDrillView {
   /** Why the drill failed; null if the role moved to the other node and back. */
   @ApiProperty({ type: 'string', nullable: true })
   failure!: string | null;
+
+  /** The longer of the two pauses that clients saw. Absent if it was not measured. */
+  @ApiProperty({ type: 'integer', required: false })
+  gapMs?: number;
+}
+
+export class SwitchStepView {
+  title!: string;
+
+  @ApiProperty({ type: 'integer' })
+  ms!: number;
 }
 
 export class RoleSwitchesQuery extends PageQuery {
@@ -87,12 +98,15 @@ export class RoleSwitchView {
 
   /**
    * The length of the outage. For a writer role, it is measured from the last time that the role's address answered on
-   * the previous holder until the address was unblocked on the new holder. For virtual IPs, it is measured from the
-   * previous director's last VRRP advert until the new director announced the addresses. Null if the outage was not
-   * measured.
+   * the previous holder until the new holder served clients. For virtual IPs, it is measured from the previous
+   * director's last VRRP advert until the new director announced the addresses. Null if the outage was not measured.
    */
   @ApiProperty({ type: 'integer', nullable: true })
   gapMs!: number | null;
+
+  /** What a writer role's move spent its time on, in order. Absent for virtual IPs, and for moves before release 0.5. */
+  @ApiProperty({ type: [SwitchStepView], required: false })
+  steps?: SwitchStepView[];
 
   /** How long an address provider took to agree. Absent if no address is routed, or if the time is unknown. */
   providerMs?: number;

@@ -12,6 +12,24 @@ import { timeColumn } from '../../ui/table/common-columns.js';
 
 const t = texts.switches;
 
+/** The pause that clients saw. It unfolds into the steps of the move. */
+function Gap({ report: { gapMs, providerMs, steps } }: { readonly report: Schemas['RoleSwitchView'] }): ReactElement {
+  const total = `${t.gapOf(gapMs)}${t.providerTimeOf(providerMs)}`;
+  if (steps === undefined) return <>{total}</>;
+  return (
+    <details>
+      <summary>{total}</summary>
+      <ol className="steps">
+        {steps.map(({ title, ms }) => (
+          <li key={title}>
+            {title}: {t.gapOf(ms)}
+          </li>
+        ))}
+      </ol>
+    </details>
+  );
+}
+
 const COLUMNS: readonly Column<Schemas['RoleSwitchView']>[] = [
   timeColumn(t.at, ({ at }) => at),
   { heading: t.role, value: ({ roleName }) => roleName, cell: ({ roleName }) => <strong>{roleName}</strong> },
@@ -23,7 +41,7 @@ const COLUMNS: readonly Column<Schemas['RoleSwitchView']>[] = [
       orderedBy ?? (confirmedBy === null ? t.deciders[decidedBy] : t.confirmedBy(confirmedBy)),
   },
   { heading: t.epoch, value: ({ kind, epoch }) => (kind === 'virtual-ips' ? '–' : epoch) },
-  { heading: t.gap, value: ({ gapMs, providerMs }) => `${t.gapOf(gapMs)}${t.providerTimeOf(providerMs)}` },
+  { heading: t.gap, value: ({ gapMs }) => gapMs ?? -1, cell: (report) => <Gap report={report} /> },
   { heading: t.kept, value: ({ connectionsKept }) => connectionsKept ?? t.unknown },
   { heading: t.lost, value: ({ connectionsLost }) => connectionsLost ?? t.unknown },
 ];

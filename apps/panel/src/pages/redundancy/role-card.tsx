@@ -58,7 +58,7 @@ function RoleFacts({
       </Fact>
       {lastDrill !== null && (
         <Fact term={t.lastDrill}>
-          <Ago at={lastDrill.at} /> <span className="soft">{lastDrill.failure ?? t.passed}</span>
+          <Ago at={lastDrill.at} /> <span className="soft">{lastDrill.failure ?? t.passed(lastDrill.gapMs)}</span>
         </Fact>
       )}
     </DescriptionList>

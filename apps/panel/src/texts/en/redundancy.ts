@@ -118,7 +118,8 @@ export const redundancy = {
     moving: (node: string) => `The role is moving to ${node}.`,
     damped: (until: string) => `The role has moved too often. It will not fail back automatically before ${until}.`,
     lastDrill: 'Last drill',
-    passed: 'The role moved to a standby and back.',
+    passed: (gapMs: number | undefined) =>
+      `The role moved to a standby and back.${gapMs === undefined ? '' : ` Clients paused for at most ${gapMs} ms.`}`,
     actions: { handover: 'Hand over', drill: 'Drill', lock: 'Lock', unlock: 'Unlock', tie: 'Tie', untie: 'Untie' },
     staysWith: 'Stays with',
     tieWhy:

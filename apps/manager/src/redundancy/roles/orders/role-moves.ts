@@ -67,10 +67,15 @@ export class RoleMoves {
     const failure = ending.failure ?? (isDrill && back === null ? (role?.addressFault ?? null) : null);
     const at = snapshot.now.toISOString();
     const { name = roleId, epoch = 0 } = role ?? {};
+    const arrived = roleReportIn(snapshot, to.nodeId, roleId)?.switches.find((one) => one.epoch === epoch);
+    if (ending.failure === null && arrived?.isMeasuring === true) return;
+    const gapMs = ending.failure === null ? (arrived?.gapMs ?? null) : null;
+    const longest = gapMs === null ? {} : { gapMs: Math.max(gapMs, move.gapMs ?? 0) };
     const next =
-      failure === null && back !== null ? { ...move, to: back, back: null, fromEpoch: epoch, orderedAt: at } : null;
-    const gapMs = roleReportIn(snapshot, to.nodeId, roleId)?.switches.find((one) => one.epoch === epoch)?.gapMs ?? null;
-    const arrival = `${to.name} holds the role in epoch ${epoch}${gapMs === null ? '' : `, after a gap of ${gapMs} ms`}.`;
+      failure === null && back !== null
+        ? { ...move, ...longest, to: back, back: null, fromEpoch: epoch, orderedAt: at }
+        : null;
+    const arrival = `${to.name} holds the role in epoch ${epoch}${gapMs === null ? '' : `. Clients saw a pause of ${gapMs} ms`}.`;
     // Withdraw the handover order even if the move failed. Otherwise the agents would carry out the order as soon as
     // the target node becomes ready, even days later.
     await this.changes.apply({
@@ -79,7 +84,7 @@ export class RoleMoves {
       dryRun: false,
       action: 'writer-role.follow',
       title: next === null ? `Finish the handover of ${name}` : `Send ${name} back after its drill`,
-      decide: () => ({ move: next, ...(isDrill && next === null ? { lastDrill: { at, failure } } : {}) }),
+      decide: () => ({ move: next, ...(isDrill && next === null ? { lastDrill: { at, failure, ...longest } } : {}) }),
       announce: async (tx) => {
         if (failure === null) await this.operations.complete(operationId, stepOf(move), arrival, tx);
         if (next === null) await this.end(tx, operationId, failure);

@@ -73,9 +73,11 @@ function switchesOf(
     const [ofVoter] = snapshot.voterIds.includes(machineId)
       ? []
       : snapshot.voterIds.flatMap((id) => groundOf(snapshot, id) ?? []);
-    return (roleReport?.switches ?? []).flatMap(({ epoch, at, cause, gapMs, fromMachineId, aloneBy, isAfterStop }) => {
+    return (roleReport?.switches ?? []).flatMap((reported) => {
+      const { epoch, at, cause, gapMs, steps, fromMachineId, aloneBy, isAfterStop } = reported;
       const providerMs = measureProviderMs(snapshot.observations.get(machineId)?.report, addresses, at);
-      if (providerMs === 'pending' && reportIn(snapshot, machineId) !== null) return [];
+      const isIncomplete = providerMs === 'pending' || reported.isMeasuring === true;
+      if (isIncomplete && reportIn(snapshot, machineId) !== null) return [];
       const handover = cause === 'handover' && move?.to.nodeId === machineId && epoch > move.fromEpoch ? move : null;
       const order = cause === 'lock' && lock?.nodeId === machineId ? lock : handover;
       return {
@@ -87,6 +89,7 @@ function switchesOf(
         cause,
         isAfterStop,
         ...addProviderTime(gapMs, providerMs === 'pending' ? null : providerMs),
+        ...(steps === undefined ? {} : { steps }),
         from: fromMachineId === null ? null : nodeIn(snapshot, fromMachineId),
         to: nodeIn(snapshot, machineId),
         isDrill: handover?.isDrill ?? false,
