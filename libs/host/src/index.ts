@@ -113,12 +113,14 @@ export type {
   StoreServerPort,
   MountAnswer,
   MountPort,
+  NfsClientsPort,
   DiskSpace,
   ReplicaCopy,
   ReplicaPort,
 } from './storage/storage-ports.js';
 export { DirectoryMirror } from './storage/directory-mirror.js';
 export { LinuxMounts } from './storage/linux-mounts.js';
+export { LinuxNfsClients } from './storage/linux-nfs-clients.js';
 export { foreignExports } from './storage/linux-store-server.js';
 export { hasDrbd, LinuxReplica } from './storage/linux-replica.js';
 export { LinuxLayout, ROLLBACK_SCRIPT } from './network/linux-layout.js';

@@ -73,7 +73,10 @@ export function parseDrbdStatus(text: string): DrbdStatus | null {
  */
 export const FENCE_SCRIPT = `mkdir -p -m 700 ${DRBD.questions} && cd ${DRBD.questions} || exit 1
 question=$(mktemp asked.XXXXXXXXXX) || exit 1
-while [ -e "$question" ]; do sleep 0.2; done
+polls=0
+while [ -e "$question" ]; do
+  if [ $((polls += 1)) -le 40 ]; then sleep 0.025; else sleep 0.2; fi
+done
 rm "granted.$question" && exit 4
 exit 1
 `;

@@ -55,7 +55,9 @@ export {
   type MountStep,
 } from './plan-mounts.js';
 export { parseQuotas, quotaOf, renderQuotas, type ProjectQuota, type ProjectUse } from './quotas.js';
+export { type NfsClient, parseNfsClient } from './nfs-clients.js';
 export {
+  clientRecordsOf,
   EXPORTS_FILE,
   exportedPaths,
   NFS_LEASE_SECONDS,

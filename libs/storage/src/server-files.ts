@@ -27,6 +27,9 @@ grace-time=15
 lease-time=${NFS_LEASE_SECONDS}
 `;
 
+/** The directory in which a replicated store's NFS server records its clients. */
+export const clientRecordsOf = (store: string): string => `${keptAt(store)}/.nfs-clients`;
+
 /**
  * Returns the NFS server settings for a store. For a replicated store, the server listens only on the floating address,
  * which the gate guards. The list of clients that may reclaim locks is kept on the store, so that the list fails over
@@ -35,7 +38,7 @@ lease-time=${NFS_LEASE_SECONDS}
 export const serverSettings = (store: KeptStore | undefined): string =>
   store?.floatingAddress === undefined
     ? SERVER_SETTINGS
-    : `${SERVER_SETTINGS}host=${store.floatingAddress}\n[nfsdcld]\nstoragedir=${keptAt(store.name)}/.nfs-clients\n`;
+    : `${SERVER_SETTINGS}host=${store.floatingAddress}\n[nfsdcld]\nstoragedir=${clientRecordsOf(store.name)}\n`;
 
 const optionsOf = (store: KeptStore, isStore: boolean): string =>
   `rw,sync,no_subtree_check,${isStore ? 'no_root_squash' : 'root_squash'},sec=sys,fsid=${store.fsid}`;

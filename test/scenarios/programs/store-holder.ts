@@ -7,7 +7,7 @@
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import type { DocumentSections, MachineReport, MachineState, WriterRole } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { createLinuxHost } from '#libs/host';
+import { createLinuxHost, createProbeTools } from '#libs/host';
 import type { Term } from '#libs/redundancy';
 import { PendingEffects } from '../../../apps/node-agent/src/machine-state/pending-effects.js';
 import { systemClock as clock } from '../../../apps/node-agent/src/shared/clock.js';
@@ -36,8 +36,10 @@ let held: { readonly role: WriterRole; readonly term: Term; readonly end: AbortC
 
 const folder = new StateDirectory('/var/lib/directorate/agent');
 await folder.prepare();
+const host = createLinuxHost();
 const storage = composeStorage({
-  host: createLinuxHost(),
+  host,
+  dialer: createProbeTools(host.commands).dialer,
   folder,
   backups: () => null,
   clock,

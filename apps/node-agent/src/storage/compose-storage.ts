@@ -1,9 +1,11 @@
 import type { MachineReport, MachineState, ObservedStore, BackupStatus, KeptStore } from '#libs/contracts';
-import { type Host, LinuxReplica } from '#libs/host';
+import type { Dialer } from '#libs/checks';
+import { type Host, LinuxNfsClients, LinuxReplica } from '#libs/host';
 import type { RoleDriver } from '#libs/redundancy';
 import type { Membership } from '../identity/identity.js';
 import type { MachinePart } from '../machine-state/part.js';
 import type { EffectSink } from '../machine-state/pending-effects.js';
+import { answersPingAtOnce } from '../shared/answers-ping.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { NewEvent } from '../shared/new-event.js';
@@ -17,6 +19,7 @@ import { MountWatch } from './mount-watch.js';
 import { MountsPart } from './mounts.part.js';
 import { unmountOwnExport } from './own-export.js';
 import { PatientPart } from './patient-part.js';
+import { DeadClients } from './replica/dead-clients.js';
 import { ReplicatedStoresPart } from './replica/replicated-stores.part.js';
 import { StoreDriver } from './replica/store-driver.js';
 import { StoreService } from './replica/store-service.js';
@@ -30,6 +33,7 @@ const CHECK_EVERY_MS = 10_000;
 
 export interface StorageContext {
   readonly host: Pick<Host, 'storeServer' | 'mounts' | 'copier' | 'commands' | 'modules' | 'files'>;
+  readonly dialer: Pick<Dialer, 'ping'>;
   readonly folder: StateDirectory;
   /** Returns null if this node does not back up its stores. */
   readonly backups: () => { statusOf(storeId: string): BackupStatus } | null;
@@ -87,7 +91,13 @@ export function composeStorage(context: StorageContext): Storage {
     if (event !== null) tell(event);
     wakeReporter();
   });
-  const watch = new MountWatch({ mounts: host.mounts, seen, clock, log });
+  const watch: MountWatch = new MountWatch({
+    mounts: host.mounts,
+    seen,
+    isStartingHere: () => driver.isStarting(),
+    clock,
+    log,
+  });
   const drbd = new LinuxReplica(host.commands, host.modules, host.files);
   const stores = new StoresPart({
     storeServer: host.storeServer,
@@ -104,14 +114,30 @@ export function composeStorage(context: StorageContext): Storage {
     log,
     onChange: wakeReporter,
   });
-  const silentClients = createSilentClientsLoop({
-    storeServer: host.storeServer,
-    isServing: () => stores.ready().length > 0,
+  const nfsClients = new LinuxNfsClients();
+  const isReachable = (address: string): Promise<boolean> => answersPingAtOnce(context.dialer, address);
+  const deadClients = new DeadClients({ clients: nfsClients, isReachable, log });
+  const service = new StoreService(stores, host, drbd);
+  const driver = new StoreDriver({
+    drbd,
+    service,
+    deadClients,
+    isInGracePeriod: () => nfsClients.isInGracePeriod(),
+    onStarted: () => watch.checkSoon(),
+    document: context.document,
     clock,
     log,
   });
-  const service = new StoreService(stores, host, drbd);
-  const driver = new StoreDriver({ drbd, service, document: context.document, clock, log });
+  const silentClients = createSilentClientsLoop({
+    storeServer: host.storeServer,
+    isServing: () => stores.ready().length > 0,
+    noteClients: async () => {
+      const [store, holderId] = [driver.kept()?.[0], context.document()?.machineId];
+      if (store?.floatingAddress !== undefined && holderId !== undefined) await deadClients.updateNote(store, holderId);
+    },
+    clock,
+    log,
+  });
   const arrivals = new Arrivals({ copier: host.copier, document: context.document, log });
   const copies = new CopiesPart({
     copier: host.copier,

@@ -13,7 +13,7 @@ const SERVER = '10.0.0.6';
 /** Starts a check of a store that does not reply until `answer` is called. */
 function checkSilentStore(isFloating = true) {
   const clock = new FakeClock();
-  const network = { isReached: false, isStalled: true };
+  const network = { isReached: false, isStalled: true, isStartingHere: false };
   let answer: (one: MountAnswer) => void;
   const redirect = vi.fn(() => Promise.resolve());
   const mounts: Partial<MountPort> = {
@@ -22,12 +22,19 @@ function checkSilentStore(isFloating = true) {
       new Promise((resolve) => {
         answer = (one) => resolve(new Map([[usedAt('main'), one]]));
       }),
-    reaches: () => Promise.resolve(network.isReached),
+    // An attempt that gets no answer ends only at its timeout.
+    reaches: () => (network.isReached ? Promise.resolve(true) : clock.sleep(2000).then(() => false)),
     isStalled: () => Promise.resolve(network.isStalled),
     redirect,
   };
   const log = { info: vi.fn() } as unknown as Log;
-  const watch = new MountWatch({ mounts: mounts as MountPort, seen: new UsedStores(clock), clock, log });
+  const watch = new MountWatch({
+    mounts: mounts as MountPort,
+    seen: new UsedStores(clock),
+    isStartingHere: () => network.isStartingHere,
+    clock,
+    log,
+  });
   watch.setStores([{ id: '1', name: 'main', source: { kind: 'nfs', servers: [SERVER], isFloating } } as MountedStore]);
   void watch.check();
   const pass = async (seconds: number) => {
@@ -39,14 +46,24 @@ function checkSilentStore(isFloating = true) {
   return { watch, network, redirect, pass, answer: (one: MountAnswer) => answer(one) };
 }
 
-it('reconnects within a second after the new holder of a store accepts connections', async () => {
+it('reconnects at once after the new holder of a store accepts connections', async () => {
   const { network, redirect, pass } = checkSilentStore();
   await pass(2);
   expect(redirect).not.toHaveBeenCalled();
   network.isReached = true;
-  await pass(1);
+  await pass(0.2);
   expect(redirect.mock.calls).toEqual([[SERVER, SERVER]]);
   await pass(3);
+  expect(redirect).toHaveBeenCalledOnce();
+});
+
+it('waits until its own server has started, because a packet that the gate drops is repeated a second later', async () => {
+  const { network, redirect, pass } = checkSilentStore();
+  Object.assign(network, { isReached: true, isStartingHere: true });
+  await pass(2);
+  expect(redirect).not.toHaveBeenCalled();
+  network.isStartingHere = false;
+  await pass(0.2);
   expect(redirect).toHaveBeenCalledOnce();
 });
 

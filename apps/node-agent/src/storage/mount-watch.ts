@@ -17,6 +17,7 @@ const POLL_MS = 250;
 export interface MountWatchOptions {
   readonly mounts: MountPort;
   readonly seen: UsedStores;
+  readonly isStartingHere: () => boolean;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -31,8 +32,8 @@ export class MountWatch {
   private watched: readonly MountedStore[] = [];
 
   constructor(private readonly options: MountWatchOptions) {
-    const { mounts, clock, log } = options;
-    this.reconnects = new Reconnects(mounts, clock, log);
+    const { mounts, isStartingHere, clock, log } = options;
+    this.reconnects = new Reconnects(mounts, isStartingHere, clock, log);
     const work = (): Promise<void> => this.check();
     this.loop = new WakeableLoop({ name: 'watching the mounts', intervalMs: PAUSE_MS, clock, log, work });
   }
@@ -44,6 +45,11 @@ export class MountWatch {
   async stop(): Promise<void> {
     await this.loop.stop();
     this.reconnects.setAwaited([]);
+  }
+
+  /** A check makes an idle NFS client notice a new server, which waits for that client before it opens any file. */
+  checkSoon(): void {
+    void this.loop.wake();
   }
 
   /** Sets the stores to watch, which are those currently mounted. */

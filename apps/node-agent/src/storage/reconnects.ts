@@ -3,6 +3,8 @@ import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 
 const POLL_MS = 500;
+/** One attempt to connect does not do, because TCP repeats its first packet only once a second. */
+const ATTEMPT_EVERY_MS = 100;
 /** Leaves the kernel time to connect. */
 const REPEAT_MS = 5000;
 
@@ -15,6 +17,8 @@ export class Reconnects {
 
   constructor(
     private readonly mounts: Pick<MountPort, 'reaches' | 'isStalled' | 'redirect'>,
+    /** Whether this node is starting the store's server, which accepts connections before its gate lets NFS through. */
+    private readonly isStartingHere: () => boolean,
     private readonly clock: Clock,
     private readonly log: Pick<Log, 'info'>,
   ) {}
@@ -36,17 +40,28 @@ export class Reconnects {
 
   private async watch(server: string, signal: AbortSignal): Promise<void> {
     await this.clock.sleep(POLL_MS, signal);
-    while (!signal.aborted) {
+    while (await this.untilReached(server, signal)) {
       // Reconnecting needs Linux 5.14. On older kernels, the next retransmission finds the new holder.
       const hasTried = await this.reconnectIfStalled(server).catch(() => true);
       await this.clock.sleep(hasTried ? REPEAT_MS : POLL_MS, signal);
     }
   }
 
+  /** Returns false if the watch has ended first. */
+  private async untilReached(server: string, signal: AbortSignal): Promise<boolean> {
+    const reached = new AbortController();
+    const ended = AbortSignal.any([signal, reached.signal]);
+    while (!ended.aborted) {
+      void this.mounts.reaches(server).then((isReached) => isReached && !this.isStartingHere() && reached.abort());
+      await this.clock.sleep(ATTEMPT_EVERY_MS, ended);
+    }
+    return !signal.aborted;
+  }
+
   private async reconnectIfStalled(server: string): Promise<boolean> {
     const { mounts } = this;
     // A working connection must stay: the kernel waits 15 s if it repeats a request that the server is still handling.
-    if (!(await mounts.reaches(server)) || !(await mounts.isStalled(server))) return false;
+    if (!(await mounts.isStalled(server))) return false;
     await mounts.redirect(server, server);
     this.log.info('reconnected to the holder of a store', { server });
     return true;

@@ -4,6 +4,7 @@ import type { ReplicaPort } from '#libs/host';
 import type { DrbdStatus } from '#libs/storage';
 import { Log } from '../shared/log.js';
 import { type CopyRecord, parseRecord } from '../storage/replica/copy-record.js';
+import type { LostHolder } from '../storage/replica/dead-clients.js';
 import { StoreDriver } from '../storage/replica/store-driver.js';
 import { FakeClock } from './fake-clock.js';
 import { documentOf } from './machine-rig.js';
@@ -47,6 +48,8 @@ export class StoreRig {
   status: DrbdStatus | null = null;
   record: CopyRecord;
   isArbiterReachable = true;
+  /** The node whose NFS client the last start did not wait for. */
+  lostHolder: LostHolder | null = null;
   /** Everything that touches the store waits for this. */
   disk: Promise<void> = Promise.resolve();
   private attachedFiles: CopyFiles | null = null;
@@ -64,10 +67,15 @@ export class StoreRig {
     this.driver = new StoreDriver({
       drbd: this.drbd(),
       service: {
-        keep: () => Promise.resolve({ aim: '', steps: [], failures: [] }),
+        start: (_store, beforeStep) => beforeStep({ kind: 'serve', reason: '' }),
         trouble: () => Promise.resolve(null),
         stop: () => this.disk.then(() => this.act('unmount')),
       },
+      deadClients: {
+        prepareDeletion: (_store, lostHolder) => () => Promise.resolve(void (this.lostHolder = lostHolder)),
+      },
+      isInGracePeriod: () => false,
+      onStarted: () => undefined,
       document: () => document,
       clock: this.clock,
       log: new Log(
@@ -88,14 +96,15 @@ export class StoreRig {
     return this.finish(this.driver.standBy(ROLE, view).catch((error: unknown) => String(error)));
   }
 
-  activate({ isResumed = false } = {}): Promise<void> {
+  activate({ isResumed = false, isAfterExpiry = false } = {}): Promise<void> {
     const writeRecord = (text: string): Promise<void> => {
       if (!this.isArbiterReachable) return Promise.reject(new Error('no majority'));
       this.record = parseRecord(text) ?? this.record;
       return Promise.resolve();
     };
     const term = { epoch: 1, record: JSON.stringify(this.record), writeRecord, signal: this.term.signal };
-    return this.finish(this.driver.activate(ROLE, { ...term, isResumed }));
+    const candidates = [{ machineId: 'b', name: 'b', addresses: ['192.0.2.2'], rank: 'regular' as const }];
+    return this.finish(this.driver.activate({ ...ROLE, candidates }, { ...term, isResumed, isAfterExpiry }));
   }
 
   /** Checks once a second, as the elector does, and returns the last trouble. */
@@ -112,6 +121,10 @@ export class StoreRig {
   deactivate(): Promise<void> {
     this.term.abort();
     return this.finish(this.driver.deactivate(ROLE));
+  }
+
+  dropStandby(): Promise<void> {
+    return this.driver.dropStandby();
   }
 
   disconnect(): Promise<void> {
@@ -174,6 +187,7 @@ export class StoreRig {
       resetServer: () => this.act('reset server'),
       questions: () => [],
       answer: () => undefined,
+      watchQuestions: () => undefined,
       testWrite: () => this.disk,
       endUsers: () => undefined,
       unmount: () => this.act('unmount'),

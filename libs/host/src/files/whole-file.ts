@@ -10,7 +10,7 @@ export interface WholeFile {
 let sequence = 0;
 
 /** Replaces a file atomically. Readers see either the old or the complete new text, even after a power cut. */
-export async function writeWhole(path: string, text: string, { mode, owner }: WholeFile): Promise<void> {
+export async function writeWhole(path: string, text: string | Uint8Array, { mode, owner }: WholeFile): Promise<void> {
   const directory = dirname(path);
   sequence += 1;
   const beside = join(directory, `.${basename(path)}.${process.pid}.${sequence}`);

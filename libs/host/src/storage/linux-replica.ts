@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, realpathSync, renameSync, rmSync, watch } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { KeptStore } from '#libs/contracts';
@@ -213,6 +213,15 @@ export class LinuxReplica implements ReplicaPort {
     const path = `${DRBD.questions}/${question}`;
     if (isGranted) renameSync(path, `${DRBD.questions}/granted.${question}`);
     else rmSync(path, { force: true });
+  }
+
+  watchQuestions(listener: () => void, signal: AbortSignal): void {
+    try {
+      mkdirSync(DRBD.questions, { recursive: true, mode: 0o700 });
+      watch(DRBD.questions, { signal, persistent: false }, listener).on('error', () => undefined);
+    } catch {
+      // Sites can use up the kernel's inotify instances. The caller also polls.
+    }
   }
 
   testWrite(store: string): Promise<void> {

@@ -1,5 +1,5 @@
-import { readlinkSync } from 'node:fs';
-import { mkdir, readdir, readFile } from 'node:fs/promises';
+import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { mkdir, readFile } from 'node:fs/promises';
 import { release } from 'node:os';
 import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
@@ -36,10 +36,10 @@ export class NfsServer {
     const threads = Number.parseInt(await textOf(`${CONTROL}/threads`), 10);
     if (!(threads > 0)) return false;
     const isFirstCheck = this.pids.size === 0;
-    if (!(await this.isRunning('rpc.mountd'))) return false;
+    if (!this.isRunning('rpc.mountd')) return false;
     // A crashed nfsdcld needs a restart, or new clients lose their locks at the next failover. One that never ran may be
     // disabled on purpose, and restarts would not end.
-    if (isFirstCheck) await this.isRunning('nfsdcld');
+    if (isFirstCheck) this.isRunning('nfsdcld');
     return !this.pids.has('nfsdcld') || this.isRunning('nfsdcld');
   }
 
@@ -69,10 +69,10 @@ export class NfsServer {
     if (hasSystemd()) await this.unit.forgetName();
   }
 
-  private async isRunning(daemon: Daemon): Promise<boolean> {
+  private isRunning(daemon: Daemon): boolean {
     const knownPid = this.pids.get(daemon);
-    if (knownPid !== undefined && (await isDaemon(String(knownPid), [daemon]))) return true;
-    const [pid] = await findDaemons([daemon]);
+    if (knownPid !== undefined && isDaemon(String(knownPid), [daemon])) return true;
+    const [pid] = findDaemons([daemon]);
     if (pid !== undefined) this.pids.set(daemon, pid);
     return pid !== undefined;
   }
@@ -95,7 +95,7 @@ export class NfsServer {
 
   private async endByHand(): Promise<void> {
     if (Number.parseInt(await textOf(`${CONTROL}/threads`), 10) > 0) await this.run('rpc.nfsd', '0');
-    for (const pid of await findDaemons(DAEMONS)) {
+    for (const pid of findDaemons(DAEMONS)) {
       try {
         process.kill(pid, 'SIGTERM');
       } catch {
@@ -109,23 +109,18 @@ export class NfsServer {
   }
 }
 
-/** Finds the processes with these names in this network namespace. */
-async function findDaemons(names: readonly string[]): Promise<number[]> {
-  const pids = (await readdir('/proc')).filter((entry) => /^\d+$/.test(entry));
-  const found = await Promise.all(pids.map(async (pid) => ((await isDaemon(pid, names)) ? [Number(pid)] : [])));
-  return found.flat();
+/** Finds the processes with these names in this network namespace. A failover waits for this, so it reads synchronously. */
+function findDaemons(names: readonly string[]): number[] {
+  return readdirSync('/proc').flatMap((pid) => (/^\d+$/.test(pid) && isDaemon(pid, names) ? [Number(pid)] : []));
 }
 
 /** Other nodes may share this kernel, but they have their own network namespace. */
-async function isDaemon(pid: string, names: readonly string[]): Promise<boolean> {
-  const name = (await textOf(`/proc/${pid}/comm`)).trim();
-  return names.includes(name) && networkOf(pid) === networkOf('self');
-}
-
-function networkOf(pid: string): string | null {
+function isDaemon(pid: string, names: readonly string[]): boolean {
   try {
-    return readlinkSync(`/proc/${pid}/ns/net`);
+    const networkOf = (process: string): string => readlinkSync(`/proc/${process}/ns/net`);
+    return names.includes(readFileSync(`/proc/${pid}/comm`, 'utf8').trim()) && networkOf(pid) === networkOf('self');
   } catch {
-    return null;
+    // The process has exited.
+    return false;
   }
 }

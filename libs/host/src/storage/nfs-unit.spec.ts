@@ -6,6 +6,8 @@ import type { CommandRunner } from '../command/command-runner.js';
 import { LinuxFiles } from '../files/file-port.js';
 import { NfsUnit } from './nfs-unit.js';
 
+const DONE = { exitCode: 0, stdout: '', stderr: '' };
+
 function makeUnit(): { unit: NfsUnit; dropIn: string; verbs: string[]; failing: Set<string> } {
   const directory = mkdtempSync(join(tmpdir(), 'directorate-unit-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
@@ -15,7 +17,7 @@ function makeUnit(): { unit: NfsUnit; dropIn: string; verbs: string[]; failing: 
     run: ({ args: [verb = ''] }) => {
       verbs.push(verb);
       if (failing.delete(verb)) return Promise.reject(new Error('timed out'));
-      return Promise.resolve({ exitCode: 0, stdout: '', stderr: '' });
+      return Promise.resolve(DONE);
     },
   };
   return { unit: new NfsUnit(runner, new LinuxFiles(), dropIn), dropIn, verbs, failing };
@@ -41,6 +43,14 @@ describe(NfsUnit.name, () => {
     expect([dirname(dropIn), dropIn].map((path) => statSync(path).mode & 0o777)).toEqual([0o755, 0o644]);
     await unit.stop();
     expect(existsSync(dropIn)).toBe(false);
+  });
+
+  it("stops the daemons that a standby's boot has started, although its drop-in is in place", async () => {
+    const { unit, dropIn, verbs } = makeUnit();
+    await unit.prepareStandby('store-1');
+    const run: CommandRunner['run'] = ({ args: [verb = ''] }) => (verbs.push(verb), Promise.resolve(DONE));
+    await new NfsUnit({ run }, new LinuxFiles(), dropIn).prepareStandby('store-1');
+    expect(verbs.slice(2)).toEqual(['stop']);
   });
 
   it('repeats a reload that failed', async () => {

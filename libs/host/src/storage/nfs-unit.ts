@@ -28,6 +28,8 @@ const dropInText = (name: string | undefined): string =>
  * nodes for as long as the replica exists, because a `daemon-reload` would delay each failover.
  */
 export class NfsUnit {
+  private hasPrepared = false;
+
   constructor(
     private readonly runner: CommandRunner,
     private readonly files: FilePort,
@@ -46,11 +48,12 @@ export class NfsUnit {
     if (text === WAITING) await this.removeDropIn();
   }
 
-  /** Also stops the server that Debian starts when the package is installed. */
+  /** Also stops what Debian starts at boot or when the package is installed, so that a failover need not. */
   async prepareStandby(name: string): Promise<void> {
-    if ((await this.files.read(this.dropIn)) === dropInText(name)) return;
+    if (this.hasPrepared && (await this.files.read(this.dropIn)) === dropInText(name)) return;
     await this.systemctl('stop', UNIT, TRACKING_UNIT);
     await this.installDropIn(name);
+    this.hasPrepared = true;
   }
 
   async forgetName(): Promise<void> {

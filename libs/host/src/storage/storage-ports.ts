@@ -1,6 +1,14 @@
 import type { Duplex } from 'node:stream';
 import type { KeptStore } from '#libs/contracts';
-import type { DrbdLink, DrbdStatus, StoreServerStep, Mount, MountStep, ObservedStoreServer } from '#libs/storage';
+import type {
+  DrbdLink,
+  DrbdStatus,
+  StoreServerStep,
+  Mount,
+  MountStep,
+  NfsClient,
+  ObservedStoreServer,
+} from '#libs/storage';
 
 /** The system operations for hosting stores: file systems, exports and quotas. */
 export interface StoreServerPort {
@@ -14,6 +22,21 @@ export interface StoreServerPort {
   testWrite(store: string): Promise<void>;
   /** Closes the NFS connections on which the client has sent nothing for a whole NFS lease. Returns those clients. */
   closeSilentConnections(): Promise<readonly string[]>;
+}
+
+/** The clients of a replicated store's NFS server. The asynchronous methods stay pending while the store's disk hangs. */
+export interface NfsClientsPort {
+  list(): readonly NfsClient[];
+  /** Whether the server opens no files yet, because it waits for its former clients to reclaim their locks. */
+  isInGracePeriod(): boolean;
+  /** Reads the text that is kept on the store next to the server's records. Null if there is none. */
+  readNote(store: string): Promise<string | null>;
+  writeNote(store: string, text: string): Promise<void>;
+  /**
+   * Makes the server forget these clients before its next start. Throws if that is not possible, also after it has put
+   * damaged records aside.
+   */
+  prepareRecords(store: string, deadNames: readonly string[]): Promise<void>;
 }
 
 /** This node's copy of a replicated store. */
@@ -69,6 +92,8 @@ export interface ReplicaPort {
   /** Lists the pending fencing requests, in which the kernel asks whether it may write without the peer. */
   questions(): readonly string[];
   answer(question: string, isGranted: boolean): void;
+  /** Calls `listener` when a fencing request may have arrived, until the signal is aborted. It can miss one. */
+  watchQuestions(listener: () => void, signal: AbortSignal): void;
   /** Writes and syncs a small file in a mounted store, from a child process. Stays pending while the disk hangs. */
   testWrite(store: string): Promise<void>;
   /** Kills the local processes that use a store hosted here. */

@@ -95,6 +95,29 @@ describe('a standby', () => {
   });
 });
 
+describe('the NFS client of the former holder', () => {
+  it.each([
+    ['its lease has expired', { isAfterExpiry: true }, 'b'],
+    ['it has handed the store over', {}, undefined],
+  ])('counts as lost only if %s', async (_case, term, lostId) => {
+    const rig = new StoreRig(filesWith('a1'), BOTH);
+    await rig.standBy('b');
+    await rig.activate(term);
+    expect(rig.lostHolder?.machineId).toBe(lostId);
+  });
+});
+
+it('disconnects from a dead standby without waiting for the timeout of DRBD, but only as the holder', async () => {
+  const rig = new StoreRig(filesWith('a1'), BOTH);
+  await rig.standBy('b');
+  rig.change(IN_SYNC);
+  await rig.dropStandby();
+  expect(rig.actions).not.toContain('disconnect');
+  await rig.activate();
+  await rig.dropStandby();
+  expect(rig.actions.at(-1)).toBe('disconnect');
+});
+
 describe('the ids of copies', () => {
   it('are added to a record and a copy of release 0.2', async () => {
     const rig = new StoreRig(filesWith(null), { currentIds: ['a', 'b'] });

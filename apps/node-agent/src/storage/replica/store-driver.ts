@@ -8,23 +8,32 @@ import type { Clock } from '../../shared/clock.js';
 import type { Log } from '../../shared/log.js';
 import { Mutex } from '../../shared/mutex.js';
 import { oneLine } from '../../shared/one-line.js';
+import { WakeableLoop } from '../../shared/wakeable-loop.js';
 import { Chores } from './chores.js';
 import { type CopyRecord, isPromotable, newCopyId, parseRecord, CopyRecordWriter } from './copy-record.js';
+import type { DeadClients, LostHolder } from './dead-clients.js';
 import { DiskWatch } from './disk-watch.js';
 import { copyOf, newSecret, OwnCopy, type Replica } from './own-copy.js';
 import { onDrbd, type StoreService } from './store-service.js';
 
-type Role = Pick<WriterRole, 'id'>;
+type Role = Pick<WriterRole, 'id'> & Partial<Pick<WriterRole, 'candidates'>>;
 
 interface Holding {
   readonly term: Term;
   readonly recordWriter: CopyRecordWriter;
+  /** Runs the steps of the record's writer. */
+  readonly recordLoop: WakeableLoop;
   isPromoted: boolean;
+  isStarted: boolean;
 }
 
 export interface StoreDriverOptions {
   readonly drbd: ReplicaPort;
-  readonly service: Pick<StoreService, 'keep' | 'trouble' | 'stop'>;
+  readonly service: Pick<StoreService, 'start' | 'trouble' | 'stop'>;
+  readonly deadClients: Pick<DeadClients, 'prepareDeletion'>;
+  readonly isInGracePeriod: () => boolean;
+  /** Called when this node has begun to serve the store. */
+  readonly onStarted: () => void;
   readonly document: () => MachineState | null;
   readonly clock: Clock;
   readonly log: Log;
@@ -45,6 +54,11 @@ const describeDiskFault = ({ store }: Replica): string => `${sourceOf(store)} ha
 /** A DRBD primary without a usable disk reads and writes over the replication link. */
 const usesPartnerDisk = (status: DrbdStatus | null): boolean =>
   status?.isPrimary === true && !isPromotable(status) && status.peerDisk === 'UpToDate';
+
+function findLostHolder({ candidates = [] }: Role, { partner }: Replica, term: Term): LostHolder | null {
+  if (term.isAfterExpiry !== true || term.isResumed === true) return null;
+  return candidates.find(({ machineId }) => machineId === partner.machineId) ?? null;
+}
 
 /** Drives the writer role `store`. Its holder is the DRBD primary and runs the NFS server. */
 export class StoreDriver implements RoleDriver {
@@ -93,21 +107,39 @@ export class StoreDriver implements RoleDriver {
 
   activate(role: Role, term: Term): Promise<void> {
     return this.mutex.run(async () => {
-      const { service, document, clock } = this.options;
+      const { service, deadClients, clock, onStarted } = this.options;
       const replica = this.replica();
       if (replica?.id !== role.id) throw new Error(ENDED);
       if (this.holding?.term === term) return;
+      const deleteDeadClients = deadClients.prepareDeletion(replica.store, findLostHolder(role, replica, term));
       const record = parseRecord(term.record);
       const holding = await (record === null ? this.found(replica, term) : this.takeOver(replica, term, record));
-      while (holding.recordWriter.confirmed === null && !term.signal.aborted) await clock.sleep(50);
+      if (holding.recordWriter.confirmed === null) void holding.recordLoop.wake();
+      while (holding.recordWriter.confirmed === null && !term.signal.aborted) await clock.sleep(10);
       term.signal.throwIfAborted();
+      term.finishStep?.('Promote the DRBD device');
       holding.isPromoted = true;
       this.disk.writeFault = null;
-      if (term.isResumed === true && (await service.trouble(replica.store.name)) === null) return;
-      const { failures } = await service.keep(document(), () => this.kept());
-      const trouble = await service.trouble(replica.store.name);
-      if (trouble !== null) throw new Error(failures[0]?.message ?? trouble);
+      const isServing = term.isResumed === true && (await service.trouble(replica.store.name)) === null;
+      if (!isServing) await this.startServer(this.replica() ?? replica, term, deleteDeadClients);
+      holding.isStarted = true;
+      onStarted();
     });
+  }
+
+  isStarting(): boolean {
+    return this.holding?.isStarted === false && !this.holding.term.signal.aborted;
+  }
+
+  findClientWait(): Promise<string | null> {
+    return Promise.resolve(this.options.isInGracePeriod() ? 'Let the NFS clients reclaim their locks' : null);
+  }
+
+  /** The kernel then asks whether it may write alone, as it does after its own timeout. */
+  async dropStandby(): Promise<void> {
+    const { drbd } = this.options;
+    if (this.kept() !== null && this.holding !== null && drbd.status()?.peerDisk !== 'DUnknown')
+      await drbd.disconnect();
   }
 
   async serve(role: Role): Promise<string | null> {
@@ -209,6 +241,19 @@ export class StoreDriver implements RoleDriver {
     };
   }
 
+  private async startServer({ store }: Replica, term: Term, deleteDeadClients: () => Promise<void>): Promise<void> {
+    const { service } = this.options;
+    await service.start(onDrbd(store), async ({ kind }) => {
+      term.signal.throwIfAborted();
+      if (kind !== 'serve') return;
+      term.finishStep?.('Mount the store');
+      await deleteDeadClients();
+    });
+    const trouble = await service.trouble(store.name);
+    if (trouble !== null) throw new Error(trouble);
+    term.finishStep?.('Start the NFS server');
+  }
+
   private async checkService(role: Role): Promise<Trouble> {
     const { drbd, service } = this.options;
     const [replica, record] = [this.replica(), this.holding?.recordWriter.confirmed ?? null];
@@ -296,9 +341,10 @@ export class StoreDriver implements RoleDriver {
    */
   private hold({ ownId, partner }: Replica, term: Term, record: CopyRecord): Holding {
     const recordWriter = new CopyRecordWriter(this.options.drbd, term, { ownId, partnerId: partner.machineId }, record);
-    void this.watch(term.signal, () => recordWriter.step(this.replica()?.isEnding === true));
+    const recordLoop = this.watch(() => recordWriter.step(this.replica()?.isEnding === true), term.signal);
+    this.options.drbd.watchQuestions(() => void recordLoop.wake(), term.signal);
     this.standbyRecord = null;
-    this.holding = { term, recordWriter, isPromoted: false };
+    this.holding = { term, recordWriter, recordLoop, isPromoted: false, isStarted: false };
     return this.holding;
   }
 
@@ -309,8 +355,7 @@ export class StoreDriver implements RoleDriver {
    */
   private async release(): Promise<void> {
     const { drbd, service } = this.options;
-    const over = new AbortController();
-    const thawing = this.watch(over.signal, async () => {
+    const thawing = this.watch(async () => {
       if (drbd.status()?.isSuspended !== true) return;
       const store = this.replica()?.store.name;
       if (store !== undefined) drbd.endUsers(store);
@@ -323,8 +368,7 @@ export class StoreDriver implements RoleDriver {
       if (drbd.status()?.isPrimary === true) await drbd.demote();
       this.holding = null;
     } finally {
-      over.abort();
-      await thawing;
+      await thawing.stop();
     }
   }
 
@@ -336,14 +380,18 @@ export class StoreDriver implements RoleDriver {
     await drbd.down();
   }
 
-  private async watch(signal: AbortSignal, step: () => Promise<void>): Promise<void> {
+  /** Repeats a step until the loop is stopped or the signal is aborted. */
+  private watch(step: () => Promise<void>, signal?: AbortSignal): WakeableLoop {
     const { clock, log } = this.options;
     let last: string | null = null;
-    while (!signal.aborted) {
+    const work = async (): Promise<void> => {
+      if (signal?.aborted === true) return void loop.stop();
       const error = await step().then(() => null, messageOf);
       if (error !== null && error !== last) log.warn('the replicated store is waiting', { error });
       last = error;
-      await clock.sleep(WATCH_MS, signal);
-    }
+    };
+    const loop = new WakeableLoop({ name: 'watching the replicated store', intervalMs: WATCH_MS, clock, log, work });
+    loop.start();
+    return loop;
   }
 }

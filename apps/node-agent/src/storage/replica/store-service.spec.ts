@@ -54,3 +54,22 @@ it('does not restart the NFS server if the store is given up during a check', as
   await keep();
   expect(applied).toEqual([]);
 });
+
+it('serves a store before it looks after the directories of its sites', async () => {
+  const host = new FakeHost();
+  const path = await mkdtemp(join(tmpdir(), 'directorate-store-'));
+  onTestFinished(() => rm(path, { recursive: true }));
+  const options = { storeServer: host.storeServer, folder: new StateDirectory(path), clock: new FakeClock() };
+  const stores = new StoresPart({ ...options, checkEveryMs: 0, readReplicaBytes: () => 0, onChange: () => undefined });
+  const service = new StoreService(stores, host, { endUsers: () => undefined, unmount: () => Promise.resolve() });
+  await service.keep(documentOf(1, {}), () => [STORE]);
+  await service.keep(documentOf(1, {}), () => []);
+
+  const folders = [{ name: 'shop', uid: 30_001, quotaBytes: 0, quotaFiles: 0, state: 'present' as const }];
+  const kinds: string[] = [];
+  await service.start({ ...STORE, folders }, ({ kind }) => Promise.resolve(void kinds.push(kind)));
+  expect(kinds).toEqual(['make-root', 'mount-file-system', 'write-settings', 'write-exports', 'serve']);
+  expect(await service.trouble(STORE.name)).toBeNull();
+  const { steps } = await service.keep(documentOf(1, {}), () => [{ ...STORE, folders }]);
+  expect(steps[0]).toContain('create directories');
+});
