@@ -196,6 +196,23 @@ describe.skipIf(!(await canMakeNamespaces()))(KernelGate.name, { timeout: 60_000
     expect(await connects(901)).toBe('yes');
   });
 
+  it('keeps sites and their database forwarder from a service on their own node while it is shut', async () => {
+    const connects = (uid: number, priority: number): Promise<string> =>
+      within(
+        here,
+        'perl',
+        '-MIO::Socket',
+        '-e',
+        `$server = IO::Socket::INET->new(Listen => 1); $> = ${uid};
+        $client = IO::Socket::INET->new(Proto => 'tcp', Timeout => 3); $client->sockopt(12, ${priority});
+        print $client->connect(pack_sockaddr_in($server->sockport, inet_aton('10.97.0.50'))) ? 'yes' : 'no'`,
+      );
+    const tryAll = () => Promise.all([connects(30_001, 0), connects(65_534, 5), connects(65_534, 0)]);
+    expect(await tryAll()).toEqual(['no', 'no', 'yes']);
+    await keeper.tell(OPEN);
+    expect(await tryAll()).toEqual(['yes', 'yes', 'yes']);
+  });
+
   it('drops packets from a neighbour that still knows the MAC', async () => {
     await keeper.tell(OPEN);
     expect(await answering()).toEqual(ALIASES);

@@ -1,3 +1,5 @@
+import { SITE_UIDS } from '#libs/domain';
+
 /**
  * The gate blocks only the node's own traffic, and lets through what the node routes or bridges to the holder. It needs
  * three nftables families for that. Each has its own copy of the sets, and one transaction always changes them all.
@@ -64,6 +66,12 @@ const chainLines = (table: string, name: string, hook: string, rules: readonly s
  */
 const NFS_REPLY = 'tcp sport 2049 tcp dport < 1024';
 
+/**
+ * Sites wait for a closed gate on their own node as on any other, or they would reach a database that is still
+ * read-only. database-forwarder.pl connects for them, and marks its packets with this priority.
+ */
+const OF_SITES = [`meta skuid ${SITE_UIDS.first}-${SITE_UIDS.last}`, 'meta priority 0:5'];
+
 /** These hooks come before IPVS. A neighbour advertisement has the advertised address as its source. */
 const OWN_TRAFFIC = [
   ...chainLines(
@@ -72,12 +80,10 @@ const OWN_TRAFFIC = [
     'input priority 0',
     DESTINATIONS.flatMap((field) => dropIfShut(field, 'iif != lo')),
   ),
-  ...chainLines(
-    INET,
-    'output',
-    'output priority 0',
-    SOURCES.flatMap((field) => [...dropIfShut(field, 'oif != lo'), ...dropIfShut(field, NFS_REPLY)]),
-  ),
+  ...chainLines(INET, 'output', 'output priority 0', [
+    ...SOURCES.flatMap((field) => [...dropIfShut(field, 'oif != lo'), ...dropIfShut(field, NFS_REPLY)]),
+    ...DESTINATIONS.flatMap((field) => OF_SITES.flatMap((sender) => dropIfShut(field, `oif lo ${sender}`))),
+  ]),
   ...chainLines(ARP, 'output', 'output priority 0', dropIfShut(ARP_SOURCE)),
 ];
 

@@ -18,8 +18,12 @@ my $LOGINS_PER_USER = 32;
 my $CONNECT_SECONDS = 10;
 # The time for one address of a host that has further ones.
 my $ADDRESS_SECONDS = 4;
+# TCP doubles its pause after each unanswered attempt, and would find a new writer seconds late.
+my $ATTEMPT_SECONDS = 1;
 my ($RESOLVE_SECONDS, $LOOKUP_SECONDS) = (10, 60);
 my $NOBODY = 65534;
+# The gate of a writer role holds packets with this priority back while the writer on this node is starting.
+my ($SO_PRIORITY, $GATED_PRIORITY) = (12, 5);
 # The packet with which MariaDB refuses a connection, so that applications name the cause.
 my $TOO_MANY = "\xff" . pack('v', 1040) . 'Too many connections of this site';
 # By file descriptor: socket, peer, the data that waits to be written to the socket, and for a client its uid.
@@ -99,22 +103,31 @@ sub close_pair {
   $total--;
 }
 
+# Returns false if the attempt has failed at once.
+sub start_attempt {
+  my ($near) = @_;
+  my $client = $ends[$near];
+  socket my $server, sockaddr_family($client->{address}), SOCK_STREAM, 0 or return 0;
+  fcntl $server, F_SETFL, O_NONBLOCK;
+  # Without keepalives, a request that was waiting for a writer when its node died would wait until PHP ends it.
+  setsockopt $server, SOL_SOCKET, SO_KEEPALIVE, 1;
+  setsockopt $server, IPPROTO_TCP, $_->[0], $_->[1] for [TCP_NODELAY, 1], [TCP_KEEPIDLE, 3], [TCP_KEEPINTVL, 1], [TCP_KEEPCNT, 10];
+  setsockopt $server, SOL_SOCKET, $SO_PRIORITY, $GATED_PRIORITY;
+  connect($server, $client->{address}) || $!{EINPROGRESS} or return 0;
+  my $far = $client->{peer} = fileno $server;
+  $ends[$far] = { socket => $server, peer => $near, pending => '' };
+  $connecting_until{$far} = now() + $ATTEMPT_SECONDS;
+  vec($want_write, $far, 1) = 1;
+  return 1;
+}
+
 # Connects to the next address that has not been tried for this client.
 sub start_connect {
   my ($near) = @_;
   my $client = $ends[$near];
-  while (now() < $client->{deadline} && defined(my $address = shift @{ $client->{untried} })) {
-    socket my $server, sockaddr_family($address), SOCK_STREAM, 0 or next;
-    fcntl $server, F_SETFL, O_NONBLOCK;
-    # Without keepalives, a request that was waiting for a writer when its node died would wait until PHP ends it.
-    setsockopt $server, SOL_SOCKET, SO_KEEPALIVE, 1;
-    setsockopt $server, IPPROTO_TCP, $_->[0], $_->[1] for [TCP_NODELAY, 1], [TCP_KEEPIDLE, 3], [TCP_KEEPINTVL, 1], [TCP_KEEPCNT, 10];
-    connect($server, $address) || $!{EINPROGRESS} or next;
-    my $far = $client->{peer} = fileno $server;
-    $ends[$far] = { socket => $server, peer => $near, pending => '' };
-    $connecting_until{$far} = @{ $client->{untried} } ? now() + $ADDRESS_SECONDS : $client->{deadline};
-    vec($want_write, $far, 1) = 1;
-    return;
+  while (now() < $client->{deadline} && defined($client->{address} = shift @{ $client->{untried} })) {
+    $client->{address_deadline} = @{ $client->{untried} } ? now() + $ADDRESS_SECONDS : $client->{deadline};
+    return if start_attempt($near);
   }
   close_pair($near);
 }
@@ -124,12 +137,17 @@ sub finish_connect {
   return if !$is_writable && now() < $connecting_until{$far};
   delete $connecting_until{$far};
   my $near = $ends[$far]{peer};
-  if ($is_writable && getpeername $ends[$far]{socket}) {
+  if (getpeername $ends[$far]{socket}) {
     vec($want_write, $far, 1) = 0;
     vec($want_read, $near, 1) = vec($want_read, $far, 1) = 1;
     return;
   }
+  # Until a dead writer's successor has taken over, ARP for its address fails every three seconds. A firewall can cause
+  # the same error at once, so the number of these retries is limited.
+  my $error = unpack 'i', getsockopt($ends[$far]{socket}, SOL_SOCKET, SO_ERROR);
+  my $is_silent = $error == 0 || ($error == POSIX::EHOSTUNREACH && $ends[$near]{unreachable}++ < 4);
   close_end(delete $ends[$near]{peer});
+  return if $is_silent && now() < $ends[$near]{address_deadline} && start_attempt($near);
   start_connect($near);
 }
 
@@ -211,7 +229,7 @@ while (1) {
   start_lookup($listener) if defined $next_lookup_at && !$lookup && now() >= $next_lookup_at;
   my ($readable, $writable) = ($want_read, $want_write);
   # The agent takes a loop that does not wake up for a hanging one.
-  ($readable, $writable) = ('', '') if select($readable, $writable, undef, 1) <= 0;
+  ($readable, $writable) = ('', '') if select($readable, $writable, undef, %connecting_until ? 0.1 : 1) <= 0;
   write_pending($_) for grep { !$connecting_until{$_} } $writable =~ tr/\0//c ? list_set_bits($writable) : ();
   forward($_) for list_set_bits($readable);
   # New sockets are opened only from here on, because they reuse file descriptors whose bits may still be set.

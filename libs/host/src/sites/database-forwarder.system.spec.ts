@@ -73,6 +73,26 @@ describe.skipIf(process.getuid?.() !== 0)('the database forwarder', { timeout: 1
     expect(await read(connectAsSite())).toBe('closed');
   });
 
+  it('replaces an attempt that gets no answer, instead of waiting for the pauses of TCP', async () => {
+    // A stopped listener whose queue is full drops further attempts, as a dead writer does.
+    const listener = `use IO::Socket; $s = IO::Socket::INET->new(LocalAddr => '127.0.0.1:${port}', Listen => 1);
+      @full = map { IO::Socket::INET->new(PeerAddr => '127.0.0.1:${port}', Blocking => 0) } 1 .. 2;
+      $| = 1; print 'full'; <STDIN>; print {$c} 'writer' while $c = $s->accept`;
+    const writer = spawn('perl', ['-e', listener]);
+    onTestFinished(() => void writer.kill('SIGKILL'));
+    await once(writer.stdout, 'data');
+    await startForwarder('127.0.0.1');
+    const [answer, attempts] = [read(connectAsSite()), new Set<string>()];
+    const countAttempts = (): number => {
+      const listing = execFileSync('ss', ['-Htn', 'state', 'syn-sent', 'dport', `:${port}`], { encoding: 'utf8' });
+      for (const line of listing.split('\n').filter(Boolean)) attempts.add(line);
+      return attempts.size;
+    };
+    await expect.poll(countAttempts, { timeout: 9000 }).toBeGreaterThan(1);
+    writer.stdin.write('\n');
+    expect(await answer).toBe('writer');
+  });
+
   it('follows a host to its new address', async () => {
     for (const address of ['127.0.0.1', '127.0.0.2']) await listen(address, (socket) => socket.end(address));
     await startForwarder(HOST);
