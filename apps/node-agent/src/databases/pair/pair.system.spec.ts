@@ -410,6 +410,9 @@ describe('a database pair', { timeout: 180_000 }, () => {
     try {
       await expect.poll(() => serve().then(() => held.node.report().isProtected), PATIENT).toBe(false);
       expect(await written).toBeNull();
+      // A connection that remained would make commits wait for the standby again after each rest.
+      const senders = "SELECT id FROM information_schema.processlist WHERE command = 'Binlog Dump'";
+      await expect.poll(() => held.node.asRoot(senders), { timeout: 20_000 }).toEqual([]);
     } finally {
       process.kill(pid, 'SIGCONT');
     }

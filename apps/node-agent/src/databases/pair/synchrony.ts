@@ -71,6 +71,7 @@ export class Synchrony {
       if (runId !== null && (runId !== this.record.standbyRunId || !this.isRecorded)) await this.writeRecord(runId);
     } else if (after.isWaiting) {
       await this.release();
+      await server.query(disconnectStandbys);
       this.restUntilMs = after.standbyRunId === null ? nowMs : nowMs + STANDBY_REST_MS;
     } else {
       // The fault is on this node, so the standby stays in the record and can take over.
@@ -96,6 +97,17 @@ interface Replication {
   readonly hasSentAll: boolean;
   /** Null unless exactly one standby is connected. */
   readonly standbyRunId: string | null;
+}
+
+/**
+ * The connection of a dead standby looks healthy for many minutes, so commits would be made to wait for it again after
+ * each rest. A standby that is alive reconnects.
+ */
+async function disconnectStandbys(sql: Sql): Promise<void> {
+  const senders = await sql(`SELECT id FROM information_schema.processlist
+    WHERE user = '${REPLICATION_USER}' AND command = 'Binlog Dump'`);
+  // A connection can end in the meantime.
+  for (const { id } of senders) await sql(`KILL ${Number(id)}`).catch(() => undefined);
 }
 
 async function readReplication(sql: Sql): Promise<Replication> {
