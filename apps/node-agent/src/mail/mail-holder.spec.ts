@@ -29,6 +29,7 @@ async function createHolder() {
       reload,
       isAnswering,
       serve: succeed,
+      startWithoutQueue: succeed,
       stopServing: succeed,
       isRunning: succeed,
       endStuckDeliveries: succeed,

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { listListenAddresses, type MailPlaces, type MailPlan } from '#libs/mail';
+import type { Term } from '#libs/redundancy';
 import type { EffectSink } from '../machine-state/pending-effects.js';
 import type { Clock } from '../shared/clock.js';
 import { replaceFile } from '../shared/run-files.js';
@@ -65,11 +66,15 @@ export class MailHolder {
   constructor(private readonly parts: MailHolderParts) {}
 
   /** Resolves when the programs answer. Programs that an earlier agent has started are not interrupted. */
-  async activate(service: MailPlan['service'], signal: AbortSignal): Promise<void> {
+  async activate(
+    service: MailPlan['service'],
+    { signal, finishStep }: Pick<Term, 'signal' | 'finishStep'>,
+  ): Promise<void> {
     const { servers, clock } = this.parts;
-    const trouble = await this.keepRunning(service);
+    const trouble = await this.keepRunning(service, finishStep);
     if (trouble !== null) throw new Error(trouble);
     for (const program of PROGRAMS) await servers.waitForAnswer(program, signal);
+    finishStep?.('Start the mail servers');
     this.isActive = true;
     this.flushesAtMs = FLUSH_AFTER_MS.map((delayMs) => clock.monotonicMs() + delayMs);
     this.unlocksAtMs = UNLOCK_AFTER_MS.map((delayMs) => clock.monotonicMs() + delayMs);
@@ -102,15 +107,18 @@ export class MailHolder {
     });
   }
 
-  private async keepRunning(service: MailPlan['service']): Promise<string | null> {
+  private async keepRunning(service: MailPlan['service'], finishStep?: Term['finishStep']): Promise<string | null> {
     const { servers, queue, places, clock } = this.parts;
     const [record, placement] = [`${places.run}/placement`, placementOf(service)];
     const isSame = (await readFile(record, 'utf8').catch(() => null)) === placement;
     if (!isSame || (!this.isActive && !(await servers.isRunning('postfix')))) {
       await servers.stopServing();
-      await queue.attach(service);
-      await replaceFile(record, placement);
       this.startedAtMs = clock.monotonicMs();
+      // The queue waits for its store, which often fails over at the same time.
+      const starting = servers.startWithoutQueue(service);
+      await queue.attach(service).finally(() => starting);
+      finishStep?.('Wait for the store, and check the queue');
+      await replaceFile(record, placement);
     }
     this.placement = placement;
     return servers.serve(service);

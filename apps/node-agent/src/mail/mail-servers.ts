@@ -65,6 +65,12 @@ export class MailServers {
     return failure?.message ?? OF_HOLDER.flatMap((name) => this.daemons[name].describeCrashLoop() ?? [])[0] ?? null;
   }
 
+  /** Starts the programs that do not need the queue. `serve` reports their failures. */
+  async startWithoutQueue(service: MailPlacement): Promise<void> {
+    this.service = service;
+    await this.settle(OF_HOLDER.filter((name) => name !== 'postfix'));
+  }
+
   async stopServing(): Promise<void> {
     this.service = null;
     throwFirstFailure(await this.settle(OF_HOLDER.toReversed()));

@@ -59,10 +59,10 @@ export class MailPart implements MachinePart {
       await this.deactivate();
       return this.findTrouble()?.reason ?? null;
     },
-    activate: async (_role, { signal }) => {
+    activate: async (_role, term) => {
       if (this.single.isInUse) throw new Error(STILL_SINGLE);
       this.isHolder = true;
-      await this.holder.activate(this.requirePlan().service, signal);
+      await this.holder.activate(this.requirePlan().service, term);
     },
     serve: async () => {
       this.holderTrouble = await this.holder.serve(this.requirePlan()).catch(messageOf);
@@ -92,7 +92,7 @@ export class MailPart implements MachinePart {
       isHeldByRole: () => this.isHolder,
       isReady: () => this.configuration.plan !== null && this.findTrouble() === null,
       run: async (signal) => {
-        if (!this.holder.isActive) await this.holder.activate(this.requirePlan().service, signal);
+        if (!this.holder.isActive) await this.holder.activate(this.requirePlan().service, { signal });
         return this.holder.serve(this.requirePlan());
       },
       stop: () => this.holder.deactivate(),
