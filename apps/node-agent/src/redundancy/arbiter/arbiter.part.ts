@@ -140,11 +140,11 @@ export class ArbiterPart implements MachinePart {
     return this.observed;
   }
 
-  async leadElsewhere(holderIds: readonly string[]): Promise<void> {
+  async leadElsewhere(avoidedIds: readonly string[]): Promise<void> {
     const { config, probes } = this;
     const { clock, log } = this.options;
     if (config === null || clock.monotonicMs() - this.leadPassedMs < LEAD_PAUSE_MS) return;
-    const transfer = planTransfer(config, probes, holderIds);
+    const transfer = planTransfer(config, probes, avoidedIds);
     if (transfer === null) return;
     this.leadPassedMs = clock.monotonicMs();
     await transfer().catch((error: unknown) =>

@@ -37,11 +37,8 @@ export interface Arbiter {
   aloneBy(): LoneGround | undefined;
   load(): Promise<void>;
   report(): ObservedArbiter | undefined;
-  /**
-   * Transfers etcd's leadership from this node to a voter that holds no role, because a failover takes twice as long if
-   * the leader dies too. Never rejects.
-   */
-  leadElsewhere(holderIds?: readonly string[]): Promise<void>;
+  /** Transfers etcd's leadership from this node to a voter that is not avoided, if there is one. Never rejects. */
+  leadElsewhere(avoidedIds?: readonly string[]): Promise<void>;
 }
 
 /**
@@ -92,6 +89,6 @@ export function composeArbiter(context: ArbiterContext): Arbiter {
     aloneBy: () => lone.ground(),
     load: () => server.load().then(() => lone.load()),
     report: () => part.report(),
-    leadElsewhere: (holderIds = []) => part.leadElsewhere(holderIds),
+    leadElsewhere: (avoidedIds = []) => part.leadElsewhere(avoidedIds),
   };
 }

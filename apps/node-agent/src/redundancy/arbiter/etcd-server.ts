@@ -23,6 +23,8 @@ const CRL = 'revoked.pem';
 /** The election timeout in seconds with which etcd was last started. Release 0.2 always used one second. */
 const ELECTION = 'election-seconds';
 const STOP_SECONDS = 3;
+/** An etcd that waits for the CPU lets leases expire. Without the right to raise the priority, nice(1) only warns. */
+const URGENT = ['/usr/bin/nice', '-n', '-10'] as const;
 /**
  * The path by which etcd reaches its own directory. etcd is started in that directory, and cannot use the full path
  * because it may not traverse the agent's directory above.
@@ -47,7 +49,11 @@ export class EtcdServer {
     // The restart after an update is up to `ArbiterPart`, because the voters must take turns.
     this.daemon = new Daemon(createDaemonHome(path, options), {
       name: 'etcd',
-      command: () => ({ argv: asUser(this.user, [ETCD_PROGRAM, ...this.args]), env: ETCD_ENV, cwd: path }),
+      command: () => ({
+        argv: [...URGENT, ...asUser(this.user, [ETCD_PROGRAM, ...this.args])],
+        env: ETCD_ENV,
+        cwd: path,
+      }),
       stopTimeoutSeconds: STOP_SECONDS,
       probe: createEtcdProbe(() => this.section && this.self && { section: this.section, self: this.self }),
     });

@@ -37,7 +37,7 @@ export interface WriterRolesPartOptions {
   readonly heartbeats: Heartbeats;
   readonly gaps: GapMeter;
   readonly effects: EffectSink;
-  readonly leadElsewhere: (holderIds: readonly string[]) => Promise<void>;
+  readonly leadElsewhere: (avoidedIds: readonly string[]) => Promise<void>;
 }
 
 /** Passes the document's roles to the elector, which runs its own loop. A node that never had roles has no elector. */
@@ -188,17 +188,28 @@ export class WriterRolesPart implements MachinePart {
   }
 
   private watch({ machineId, sections }: MachineState): void {
-    const { heartbeats, gaps, leadElsewhere } = this.options;
+    const { heartbeats, gaps } = this.options;
     // Errors are ignored here, because the same call fails in `reconcile`, which reports it.
     this.repairTimer ??= setInterval(() => void this.repair().catch(() => undefined), REPAIR_MS).unref();
     const machines = [...(sections?.arbiter?.voters ?? []), ...this.own.flatMap(({ candidates }) => candidates)];
     void heartbeats.beat(machines.filter((one) => one.machineId !== machineId));
-    const observed = this.report() ?? [];
     // A survivor does not probe the role's address. Otherwise every node of a group would probe the addresses of all
     // other nodes.
     gaps.configure(this.own.filter((role) => rankIn(role, machineId) !== 'survivor'));
+    void this.passLead();
+  }
+
+  /**
+   * If etcd's leader dies with a holder, the failover waits for an election. If it dies with a standby, the holder may
+   * miss its renewals while nobody can confirm it. So a voter without roles should lead, or else one that holds none.
+   */
+  private async passLead(): Promise<void> {
+    const { leadElsewhere } = this.options;
+    const candidateIds = this.own.flatMap(({ candidates }) => candidates.map(({ machineId }) => machineId));
+    await leadElsewhere([...candidateIds, ...(this.elector?.listClaimantIds() ?? [])]);
+    const observed = this.report() ?? [];
     if (observed.some(({ state }) => state === 'active'))
-      void leadElsewhere(observed.flatMap(({ holderId }) => holderId ?? []));
+      await leadElsewhere(observed.flatMap(({ holderId }) => holderId ?? []));
   }
 
   private unwatch(): void {
