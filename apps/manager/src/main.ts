@@ -41,7 +41,7 @@ async function main(verb: string | undefined, args: readonly string[]): Promise<
       trimMemoryRegularly();
       await startWatchdog();
       const { awaitTurn } = await import('./pair-turn.js');
-      const config = await awaitTurn(readManagerConfig(processEnvironment()), () => import('./serve.js'));
+      const config = await awaitTurn(readManagerConfig(processEnvironment()), loadForServing);
       const { withConnectionRetries } = await import('./platform/database/slow-start.js');
       await withConnectionRetries(async () => {
         // Running init as a separate process would make the start 50% slower.
@@ -96,6 +96,16 @@ async function main(verb: string | undefined, args: readonly string[]): Promise<
       return 2;
   }
 }
+
+/** A standby loads all code of the start in advance, because clients wait for that start after a failover. */
+const loadForServing = (): Promise<unknown> =>
+  Promise.all([
+    import('./platform/database/slow-start.js'),
+    import('./manager-backup/before-upgrade.js'),
+    import('./installation/site.js'),
+    import('./init/init.js'),
+    import('./serve.js'),
+  ]);
 
 async function startWatchdog(): Promise<void> {
   const { startServiceWatchdog } = await import('#libs/installation');
