@@ -97,11 +97,11 @@ function listTrialsAndStages(): Unit[] {
   const entry = 'test/whole-cluster/main.ts';
   const finished = readProgress()?.finished ?? [];
   const nextStageId = finished.length === 0 ? undefined : `two-servers:${STAGES[finished.length]?.name ?? ''}`;
-  const trials = TRIALS.map(({ name }) =>
+  const trials = TRIALS.map(({ name, isLight = false }) =>
     describeUnit('whole-cluster', name, entry, {
       directory: 'test/whole-cluster/trials',
       // The other trials are meant for a new installation.
-      group: name === 'release-upgrade' ? 'whole-cluster-upgraded' : 'whole-cluster',
+      group: name === 'release-upgrade' ? 'whole-cluster-upgraded' : isLight ? 'whole-cluster-light' : 'whole-cluster',
       yieldsTo: nextStageId,
     }),
   );

@@ -4,6 +4,7 @@ import { say, UnitRunner } from '../units/runner.js';
 import { Clients } from './clients/clients.js';
 import { WholeCluster } from './cluster/cluster.js';
 import { installCluster } from './cluster/install.js';
+import { LIGHT_CLIENTS, startLightCluster } from './cluster/light-cluster.js';
 import { setUpCluster } from './cluster/setup.js';
 import { planStages, readProgress } from './guide/progress.js';
 import { TwoServerGuides } from './guide/two-servers.js';
@@ -11,7 +12,7 @@ import { readOptions } from './options.js';
 import { runRoutedProvider } from './routed/routed-provider.js';
 import { ROUTED_PROVIDER } from './routed/scenario.js';
 import { selectTrials } from './trials/catalogue.js';
-import { Experiment } from './trials/experiment.js';
+import { Experiment, type Trial } from './trials/experiment.js';
 import { releaseUpgrade } from './trials/release-upgrade.js';
 import { FORMER_RELEASE } from './cluster/layout.js';
 import { fetchRelease } from '../../lab/src/install/released-packages.js';
@@ -22,15 +23,24 @@ const options = readOptions(args);
 const segmentTier = options.followsGuides ? 'two-servers' : 'whole-cluster';
 const runner = new UnitRunner(options.isRouted ? 'rented-pair' : segmentTier);
 
-async function runTrials(): Promise<void> {
-  const trials = selectTrials(options);
+async function startCluster(trials: readonly Trial[]): Promise<Experiment> {
+  if (trials.some(({ isLight }) => isLight === true)) {
+    const light = await startLightCluster(grounds, options.isResumed, say);
+    return new Experiment(light, await Clients.start(light, LIGHT_CLIENTS), say);
+  }
   const former = trials.includes(releaseUpgrade) ? await fetchRelease(FORMER_RELEASE, say) : undefined;
   const cluster = options.isResumed
     ? await WholeCluster.resume(grounds)
     : await installCluster(grounds, say, former?.packages);
   if (former !== undefined) cluster.cliProgram = former.cliProgram;
   await setUpCluster(cluster, say);
-  const experiment = new Experiment(cluster, await Clients.start(cluster), say);
+  return new Experiment(cluster, await Clients.start(cluster), say);
+}
+
+async function runTrials(): Promise<void> {
+  const trials = selectTrials(options);
+  const experiment = await startCluster(trials);
+  const { cluster } = experiment;
   await experiment.untilRecovered();
   for (const trial of trials) {
     if (await runner.run(trial, () => trial.run(experiment, options))) continue;

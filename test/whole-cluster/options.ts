@@ -1,12 +1,14 @@
 import { randomInt } from 'node:crypto';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { CLIENT_KINDS, type ClientKind } from './clients/attempt.js';
 import { ROUTED_PROVIDER } from './routed/scenario.js';
 import { findSuite } from '../../lab/src/install/wishes.js';
 
 export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
        npm run whole-cluster -- --guides [STAGE…] [OPTIONS]
        npm run whole-cluster -- routed-provider [OPTIONS]
+       npm run whole-cluster -- power-cut-times [--cuts N] [--clients KIND,…] [OPTIONS]
        npm run whole-cluster -- list
        npm run chaos -- [--minutes N] [--faults N] [--seed S] [--from N] [--only KIND,…] [--keep-going] [OPTIONS]
 
@@ -28,6 +30,10 @@ export interface Options {
   readonly isRouted: boolean;
   readonly isResumed: boolean;
   readonly isKept: boolean;
+  /** How often `power-cut-times` cuts the power of the holder, and that of the standby. */
+  readonly cuts: number;
+  /** The clients that run together in `power-cut-times`. An empty list means each usual group in turn. */
+  readonly clientKinds: readonly ClientKind[];
   readonly chaos: ChaosOptions;
 }
 
@@ -59,6 +65,8 @@ export function readOptions(args: readonly string[]): Options {
       packages: text,
       resume: flag,
       keep: flag,
+      cuts: text,
+      clients: text,
       minutes: text,
       faults: text,
       seed: text,
@@ -81,6 +89,8 @@ export function readOptions(args: readonly string[]): Options {
     isRouted,
     isResumed: values.resume,
     isKept: values.keep,
+    cuts: readWholeNumber('cuts', values.cuts) ?? 1,
+    clientKinds: values.clients?.split(',').map(readClientKind) ?? [],
     chaos: {
       minutes: readWholeNumber('minutes', values.minutes) ?? (faults === undefined ? DEFAULT_MINUTES : Infinity),
       faults: faults ?? Infinity,
@@ -90,6 +100,12 @@ export function readOptions(args: readonly string[]): Options {
       keepsGoing: values['keep-going'],
     },
   };
+}
+
+function readClientKind(name: string): ClientKind {
+  const kind = CLIENT_KINDS.find((one) => one === name);
+  if (kind === undefined) throw new RangeError(`There is no client ${name}. Choose from ${CLIENT_KINDS.join(', ')}.`);
+  return kind;
 }
 
 function readWholeNumber(flag: string, text: string | undefined): number | undefined {

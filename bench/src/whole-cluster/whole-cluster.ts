@@ -4,12 +4,17 @@ import type { Bench } from '../bench.js';
 
 const PREPARE = new URL('../../../test/whole-cluster/prepare.js', import.meta.url);
 
+/** Installs the cluster, and runs the trials that record the figures. */
+export async function runTrials(args: readonly string[]): Promise<void> {
+  const status = await runIsolated(PREPARE, args, process.stderr);
+  if (status !== 0) throw new Error('A trial failed. Its reason is printed above.');
+}
+
 export const wholeCluster: Bench = {
   name: 'whole-cluster',
   about: 'what reboots, upgrades and the switchover of a store cost the visitors of a site, compared with a power cut',
   async run() {
-    const status = await runIsolated(PREPARE, ['store-gaps', 'reboot', 'upgrade'], process.stderr);
-    if (status !== 0) throw new Error('A trial failed. Its reason is printed above.');
+    await runTrials(['store-gaps', 'reboot', 'upgrade']);
     return [
       {
         name: 'planned-failures',

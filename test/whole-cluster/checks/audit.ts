@@ -61,6 +61,8 @@ export class Audit {
 
   /** Waits for the mails that are still in the queue. */
   private async compareMails(subjects: readonly string[], waitMs: number): Promise<ReturnType<typeof compareStored>> {
+    // Not every cluster has a mail service.
+    if (subjects.length === 0) return { lost: [], doubled: [] };
     const deadlineMs = Date.now() + waitMs;
     for (;;) {
       const inbox = await until('the mailbox', () => listSubjects(outside, MAILBOX));

@@ -1,6 +1,7 @@
 import { appendFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { setInterval } from 'node:timers/promises';
 import type { Schemas } from '#libs/api-client';
 import { messageOf } from '#libs/errors';
 import { eventually, sleep } from '../../../lab/src/checks/expect.js';
@@ -9,11 +10,11 @@ import { outside, RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
 import { VIRTUAL_IP } from '../cluster/layout.js';
 import { PAGE_TEXT, readUploadAccount, SITE_HOME, UPLOAD_KEY_FILE } from '../cluster/site.js';
 import { watchRoleAddresses } from './arp.js';
-import type { ArpReply, Attempt, ClientKind, HealthSample } from './attempt.js';
+import { type ArpReply, type Attempt, CLIENT_KINDS, type ClientKind, type HealthSample } from './attempt.js';
 import { resolveSite } from './dns.js';
 import { deliverMail, openInbox } from './mail.js';
 import { type ProviderEvent, sendSms, startProvider } from './sms.js';
-import { expectCachedPage, expectPage } from './visitor.js';
+import { expectCachedPage, expectPage, setVisitLength } from './visitor.js';
 
 const HEALTH_EVERY_MS = 5000;
 
@@ -50,19 +51,21 @@ export class Clients {
 
   private constructor(
     private readonly cluster: WholeCluster,
+    /** The clients that run without a pause. */
+    readonly kinds: readonly ClientKind[],
     private readonly sftp: SftpClient,
     private readonly uploadAccount: Schemas['UploadAccountView'],
   ) {}
 
   /** The SMS provider has to run before the cluster can be healthy, so this also waits for the cluster. */
-  static async start(cluster: WholeCluster): Promise<Clients> {
+  static async start(cluster: WholeCluster, kinds: readonly ClientKind[] = CLIENT_KINDS): Promise<Clients> {
     const { value: account } = await eventually('the manager', RECOVERY_MS, () => readUploadAccount(cluster), 3000);
-    const clients = new Clients(cluster, await SftpClient.open(outside, UPLOAD_KEY_FILE), account);
+    const clients = new Clients(cluster, kinds, await SftpClient.open(outside, UPLOAD_KEY_FILE), account);
     await startProvider((event) => clients.recordAtProvider(event));
     await cluster.untilProtected();
     await writeFile(clients.uploadSource, PAGE_TEXT);
     await watchRoleAddresses((reply) => clients.arpReplies.push(reply));
-    for (const [kind, client] of clients.describe()) void clients.repeat(kind, client);
+    for (const [kind, client] of clients.describe()) if (kinds.includes(kind)) void clients.repeat(kind, client);
     void clients.sampleHealth();
     return clients;
   }
@@ -73,6 +76,18 @@ export class Clients {
    */
   wake(): void {
     for (const wake of this.wakers.values()) wake();
+  }
+
+  /** Starts a request of each kind at every interval, each from a new visitor, however many are still waiting. */
+  async stream(kinds: readonly ClientKind[], everyMs: number, signal: AbortSignal): Promise<void> {
+    const chosen = this.describe('/own-file.php').filter(([kind]) => kinds.includes(kind));
+    setVisitLength(everyMs);
+    for await (const _tick of setInterval(everyMs)) {
+      if (signal.aborted) break;
+      for (const [kind, client] of chosen)
+        void this.attempt(kind, client, `${this.keyPrefix}-${kind}-at-${process.hrtime.bigint()}`);
+    }
+    setVisitLength();
   }
 
   /** No client begins another attempt. The SMS provider keeps running. */
@@ -111,7 +126,7 @@ export class Clients {
     return join(this.cluster.directory, 'upload.txt');
   }
 
-  private describe(): readonly (readonly [ClientKind, Client])[] {
+  private describe(filePage = '/file.php'): readonly (readonly [ClientKind, Client])[] {
     // With -f, sftp waits until the server has flushed the file.
     const upload = (key: string): Promise<string> =>
       this.sftp.run(this.uploadAccount, `put -f ${this.uploadSource} ${SITE_HOME}/uploads/${key}\n`);
@@ -120,7 +135,7 @@ export class Clients {
     return [
       ['page', { everyMs: 500, maxPending: 40, send: () => expectPage('/index.html', PAGE_TEXT) }],
       ['cached', { everyMs: 500, maxPending: 40, send: expectCachedPage }],
-      ['file', { everyMs: 1000, maxPending: 4, send: (key) => expectPage(`/file.php?key=${key}`, 'done') }],
+      ['file', { everyMs: 1000, maxPending: 4, send: (key) => expectPage(`${filePage}?key=${key}`, 'done') }],
       ['row', { everyMs: 2000, maxPending: 4, send: (key) => expectPage(`/row.php?key=${key}`, 'done') }],
       ['upload', { everyMs: 15_000, maxPending: 3, send: upload }],
       ['sms', { everyMs: 2000, maxPending: 1, isRetried: true, send: (key) => this.sendSms(key) }],
@@ -135,20 +150,22 @@ export class Clients {
     this.messageIds.set(text, await sendSms(VIRTUAL_IP, text));
   }
 
+  private async attempt(kind: ClientKind, client: Pick<Client, 'send'>, key: string): Promise<boolean> {
+    const fromMs = Date.now();
+    const begun = { kind, key, fromMs };
+    this.unanswered.add(begun);
+    const failure = await client.send(key).then(() => null, messageOf);
+    this.unanswered.delete(begun);
+    const result = { kind, key, fromMs, toMs: Date.now(), failure };
+    this.attempts.push(result);
+    this.log({ kind, key, ms: result.toMs - fromMs, failure });
+    return failure === null;
+  }
+
   private async repeat(kind: ClientKind, client: Client): Promise<void> {
     let pending = 0;
     const attempt = async (key: string): Promise<void> => {
-      const fromMs = Date.now();
-      const begun = { kind, key, fromMs };
-      this.unanswered.add(begun);
-      const failure = await client.send(key).then(() => null, messageOf);
-      this.unanswered.delete(begun);
-      const result = { kind, key, fromMs, toMs: Date.now(), failure };
-      this.attempts.push(result);
-      this.log({ kind, key, ms: result.toMs - fromMs, failure });
-      if (failure === null || client.isRetried !== true) return;
-      await sleep(1000);
-      await attempt(key);
+      while (!(await this.attempt(kind, client, key)) && client.isRetried === true) await sleep(1000);
     };
     let isWoken = false;
     for (let count = 1; !this.isStopped; count += 1) {

@@ -22,6 +22,11 @@ interface Stored {
 }
 
 let siteAddress = VIRTUAL_IP;
+let visitMs = VISIT_MS;
+
+export function setVisitLength(ms = VISIT_MS): void {
+  visitMs = ms;
+}
 
 /** Changes the address at which visitors find the site, as its DNS record would. */
 export function pointDomainAt(address: string): void {
@@ -29,7 +34,7 @@ export function pointDomainAt(address: string): void {
 }
 
 const currentVisitor = (): string | undefined =>
-  VISITOR_ADDRESSES[Math.floor(Date.now() / VISIT_MS) % VISITOR_ADDRESSES.length];
+  VISITOR_ADDRESSES[Math.floor(Date.now() / visitMs) % VISITOR_ADDRESSES.length];
 
 /** Requests a path of the site by HTTPS, and verifies the certificate. */
 function request(path: string, localAddress: string | undefined, cookie?: string): Promise<Response> {

@@ -54,9 +54,14 @@ export async function saveCredentials(manager: Machine): Promise<void> {
   await writeFile(CA_FILE, await manager.run(`cat ${CA_ON_MANAGER}`));
 }
 
-export async function installWitness(grounds: Grounds, { name, address }: Host = WITNESS): Promise<Machine> {
+export async function installWitness(
+  grounds: Grounds,
+  { name, address }: Host = WITNESS,
+  { hasManager = false } = {},
+): Promise<Machine> {
+  const wanted = hasManager ? /^directorate-(runtime|agent|manager|cli)_/ : /^directorate-(runtime|agent)_/;
   const machine = await Machine.make(name, address, baseOf(grounds));
-  await machine.receive(grounds.packages.filter((file) => /^directorate-(runtime|agent)_/.test(basename(file))));
+  await machine.receive(grounds.packages.filter((file) => wanted.test(basename(file))));
   await machine.run('apt install ./directorate-*.deb etcd-server && systemctl disable --now etcd');
   return machine;
 }

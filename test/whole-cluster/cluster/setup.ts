@@ -9,7 +9,7 @@ import { enablePageCache, obtainCertificate, publishSite } from './site.js';
 import { readFinishedSteps, runSteps, type Steps } from './steps.js';
 
 const ALL_ROLES = 'director,storage,sms,app-server,dns,mail';
-const WAIT = `--wait ${RECOVERY_MS / 1000}`;
+export const WAIT = `--wait ${RECOVERY_MS / 1000}`;
 const MAKE_HIGHLY_AVAILABLE = 'Make it highly available while a visitor writes';
 const STEPS: Steps = {
   'Let the first server host sites': ({ servers: [first] }) =>
@@ -41,7 +41,7 @@ async function addRoles(cluster: WholeCluster): Promise<void> {
   for (const { name } of cluster.servers) await cluster.cli(`nodes update ${name} --roles ${ALL_ROLES} ${WAIT}`);
 }
 
-async function balanceGateways(cluster: WholeCluster): Promise<void> {
+export async function balanceGateways(cluster: WholeCluster): Promise<void> {
   await cluster.cli(`sms accounts add ${SMS.account} --senders SHOP`, `${SMS.password}\n`);
   await cluster.cli(`sms links add provider --smpp ${SWITCH_ADDRESS}:${SMS.providerPort} --system-id shop`, 'secret\n');
   await cluster.cli('sms routes add all --links provider');
@@ -49,7 +49,7 @@ async function balanceGateways(cluster: WholeCluster): Promise<void> {
   for (const { name } of cluster.servers) await cluster.cli(`servers add sms-api --node ${name} ${WAIT}`);
 }
 
-async function addZone(cluster: WholeCluster): Promise<void> {
+export async function addZone(cluster: WholeCluster): Promise<void> {
   const names = '--name-servers ns1.hosting.example,ns2.hosting.example --contact hostmaster@hosting.example';
   await cluster.cli(`dns services add main --addresses ${VIRTUAL_IP} ${names} ${WAIT}`);
   await cluster.cli(`dns add ${SITE.name} ${SITE.domain} ${WAIT}`);

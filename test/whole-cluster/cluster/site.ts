@@ -38,10 +38,13 @@ catch (Exception $error) { echo $error->getMessage(); }`,
   'install.php': `<?php ${CONNECT} $db->query('CREATE TABLE IF NOT EXISTS entry (id serial, name text)'); echo 'done';`,
   'who.php': `<?php echo gethostname(), ' ', $_SERVER['REMOTE_ADDR'];`,
   'file.php': `<?php ${append('lines', "$_GET['key']")} echo 'done';`,
+  // A dead server keeps its locks until its NFS lease ends, so a file that both servers lock would time that lease.
+  'own-file.php': `<?php ${append("lines-' . gethostname() . '", "$_GET['key']")} echo 'done';`,
   'row.php': `<?php ${CONNECT}
 // WordPress asks this before it writes. MariaDB needs a temporary file for it, so it is the first to fail on a full disk.
 $db->query('SHOW FULL COLUMNS FROM entry');
-$db->execute_query('INSERT INTO entry (name) VALUES (?)', [$_GET['key']]); echo 'done';`,
+// PHP throws no exception if the connection ends while the statement is being prepared.
+if ($db->execute_query('INSERT INTO entry (name) VALUES (?)', [$_GET['key']])) echo 'done';`,
   'cron.php': `<?php ${append('cron-runs', "getenv('DIRECTORATE_DUE_AT')")}`,
   'stored.php': `<?php ${CONNECT}
 $lines = function ($name) {
@@ -51,7 +54,7 @@ $lines = function ($name) {
   return array_values(array_filter(explode("\\n", stream_get_contents($file))));
 };
 echo json_encode([
-  'file' => $lines('lines'),
+  'file' => array_merge(...array_map(fn ($path) => $lines(basename($path)), glob(__DIR__ . '/../data/lines*'))),
   'cronRuns' => $lines('cron-runs'),
   'row' => array_column($db->query('SELECT name FROM entry')->fetch_all(), 0),
 ]);`,

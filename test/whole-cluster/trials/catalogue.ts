@@ -8,13 +8,16 @@ import type { Trial } from './experiment.js';
 import { FAULTS } from './faults.js';
 import { frozenStore } from './frozen-store.js';
 import { fullDisk } from './full-disk.js';
+import { gracePeriod, returningHolder } from './grace-period.js';
 import { hangs } from './hangs.js';
 import { locks } from './locks.js';
 import { mishaps } from './mishaps.js';
 import { partitions } from './partitions.js';
 import { reboots, switchovers, upgrades } from './planned.js';
 import { blackout, powerCuts } from './power.js';
+import { powerCutTimes } from './power-cut-times.js';
 import { schedulers } from './schedulers.js';
+import { steady } from './steady.js';
 import { storeGaps } from './store-gaps.js';
 import { wordpressOnNfs } from './wordpress-on-nfs.js';
 import { inForce } from './in-force.js';
@@ -46,9 +49,13 @@ export const TRIALS: readonly Trial[] = [
   releaseUpgrade,
   debianUpgrade,
   disasterRecovery,
+  gracePeriod,
+  returningHolder,
+  steady,
+  powerCutTimes,
 ];
 /** These change the machines for good. */
-const LAST_TRIALS = [debianUpgrade, disasterRecovery];
+const LAST_TRIALS = [debianUpgrade, disasterRecovery, powerCutTimes];
 
 /**
  * Returns the trials that the options name, in that order, except that the one which starts from an earlier release
@@ -63,6 +70,9 @@ export function selectTrials({ trials, suite, chaos: { kinds } }: Options): read
   const selected = trials.length === 0 ? DEFAULT_TRIALS : selectByName('trial', TRIALS, trials);
   if (selected.includes(debianUpgrade) && suite !== 'bookworm')
     throw new RangeError('debian-upgrade starts from Debian 12.');
+  const light = selected.filter(({ isLight }) => isLight === true);
+  if (light.length > 0 && light.length < selected.length)
+    throw new RangeError(`${light[0]?.name} needs a cluster with the default times, which the other trials do not.`);
   const rankOf = (trial: Trial): number => (trial === releaseUpgrade ? -2 : LAST_TRIALS.indexOf(trial));
   return selected.toSorted((one, other) => rankOf(one) - rankOf(other));
 }

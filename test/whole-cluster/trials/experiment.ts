@@ -13,6 +13,8 @@ export const NOTICE_MS = 12_000;
 export interface Trial {
   readonly name: string;
   readonly about: string;
+  /** The trial runs on the cluster of `light-cluster.ts`, which has all times at their defaults. */
+  readonly isLight?: boolean;
   run(experiment: Experiment, options: Options): Promise<void>;
 }
 
@@ -48,7 +50,7 @@ export class Experiment {
     this.clients.wake();
     await eventually('every client to be served', RECOVERY_MS, () => {
       const served = this.clients.attempts.filter(({ fromMs, failure }) => fromMs >= sinceMs && failure === null);
-      const waiting = CLIENT_KINDS.filter((kind) => !served.some((attempt) => attempt.kind === kind));
+      const waiting = this.clients.kinds.filter((kind) => !served.some((attempt) => attempt.kind === kind));
       waitUnless(waiting.length === 0, `not served: ${waiting.join(', ')}`);
       return Promise.resolve(true);
     });
@@ -63,7 +65,7 @@ export class Experiment {
     this.clients.log({ kind: 'event', title: 'The event is over.' });
     await this.untilRecovered();
     const impact = this.measureImpact(fromMs);
-    this.say(`    longest gaps: ${describeImpact(impact)}`);
+    this.say(`    longest gaps: ${describeImpact(impact, this.clients.kinds)}`);
     const violations = (await Promise.all([this.audit.findViolations(), this.judgeObservations(fromMs)])).flat();
     if (violations.length > 0) throw new Violation(`${title}:\n${violations.join('\n')}`);
     return impact;
@@ -125,8 +127,10 @@ export class Experiment {
   }
 }
 
-const describeImpact = (impact: Impact): string =>
-  CLIENT_KINDS.map((kind) => {
-    const { gapMs, failures } = impact[kind];
-    return `${kind} ${(gapMs / 1000).toFixed(1)} s${failures.length === 0 ? '' : ` (${failures.length} failed)`}`;
-  }).join(', ');
+const describeImpact = (impact: Impact, kinds: readonly ClientKind[]): string =>
+  kinds
+    .map((kind) => {
+      const { gapMs, failures } = impact[kind];
+      return `${kind} ${(gapMs / 1000).toFixed(1)} s${failures.length === 0 ? '' : ` (${failures.length} failed)`}`;
+    })
+    .join(', ');

@@ -1,11 +1,16 @@
 import { appendFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ClientKind } from '../clients/attempt.js';
 import { CLUSTER_DIRECTORY } from '../cluster/cluster.js';
 
 const FIGURES_FILE = join(CLUSTER_DIRECTORY, 'figures.jsonl');
 
-/** What the trials measure for the benchmark `whole-cluster`. */
+/** The server that loses power: the one that holds all writer roles, or the other one. */
+export type Victim = 'holder' | 'standby';
+
+/** What the trials measure for the benchmarks `whole-cluster` and `power-cut`. */
 export type Figure =
+  | `${'pause' | 'waiting'} ${Victim} ${ClientKind}`
   | 'planned-failures'
   | 'power-cut-failures'
   | 'store-switchover-seconds'
