@@ -6,7 +6,7 @@ import type { CheckResult, PathEnd } from '#libs/contracts';
 import { FORWARDING_METHODS } from '#libs/domain';
 import { allowsMethod, type NetworkPath } from '../../apps/manager/src/fleet/machines/network-paths.js';
 import { judgeByPackets } from '../../apps/manager/src/nodes/joining/network-checks.js';
-import { probePaths, type RunProbeStep } from '../../apps/manager/src/nodes/joining/probe-paths.js';
+import { probeLink, probePaths, type RunProbeStep } from '../../apps/manager/src/nodes/joining/probe-paths.js';
 import { beside, canMakeNamespaces, here, ip, ipBatch, run, setUp, tearDown } from './namespaces.js';
 
 const PROVIDER = `${here}r`;
@@ -175,6 +175,28 @@ describe.skipIf(!(await canMakeNamespaces()))('the network test', { timeout: 60_
     const paths = await probe();
     expect(summarize(paths)).toEqual(['routed']);
     expect(listAdvice(paths, true)).toEqual([expect.stringContaining('Allow UDP port 7485')]);
+  });
+
+  it.each(['10.98.0.', 'fd98::'])('passes a direct cable at %s only while its ends are connected', async (prefix) => {
+    await connectBySwitch();
+    const passes = (): Promise<boolean> => probeLink(onNode, onDirector, `${prefix}3`);
+    const suffix = prefix.includes(':') ? '/64 dev cable nodad' : '/24 dev cable';
+    // A bridge plays the cable, so that both ends keep their link when one is plugged into the wrong port.
+    for (const { namespace, port, number } of HOSTS) {
+      await ipBatch(PROVIDER, `link add ${port}2 up type veth peer name cable netns ${namespace}`);
+      await ipBatch(namespace, `addr add ${prefix}${number}${suffix}`, 'link set cable up');
+    }
+    try {
+      await ipBatch(PROVIDER, 'link add wire up type bridge mcast_snooping 0', 'link set node2 master wire');
+      await ipBatch(PROVIDER, 'link set director2 master wire');
+      await expect.poll(passes, { timeout: 20_000 }).toBe(true);
+      await ipBatch(PROVIDER, 'link set director2 nomaster');
+      expect(await passes()).toBe(false);
+      await ipBatch(PROVIDER, 'link set director2 master switch');
+      expect(await passes()).toBe(false);
+    } finally {
+      await ipBatch(PROVIDER, ...HOSTS.map(({ port }) => `link del ${port}2`));
+    }
   });
 
   it('allows no direct replies from a private segment if the uplink drops them', async () => {

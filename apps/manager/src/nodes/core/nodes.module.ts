@@ -146,6 +146,14 @@ const TASKS = [MachineWait, NodeTaskRepository, NodeTaskRunner, TaskPace];
     QuarantineService,
     QueueAlarms,
   ],
-  exports: [NodeAnswers, NodeExaminer, NodeJoiningService, NodeNetwork, NodesService, PackageInstallations],
+  exports: [
+    NetworkTest,
+    NodeAnswers,
+    NodeExaminer,
+    NodeJoiningService,
+    NodeNetwork,
+    NodesService,
+    PackageInstallations,
+  ],
 })
 export class NodesModule {}

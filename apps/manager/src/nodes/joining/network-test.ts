@@ -10,7 +10,7 @@ import type { NetworkPath } from '../../fleet/machines/network-paths.js';
 import { Transactor } from '../../platform/database/transactor.js';
 import type { JoinClient } from './join-client.js';
 import type { NetworkFindings } from './network-checks.js';
-import { probePaths, type RunProbeStep } from './probe-paths.js';
+import { probeLink, probePaths, type RunProbeStep } from './probe-paths.js';
 
 const MOST_DIRECTORS = 8;
 const CALL = { path: MEMBER_PATHS.probe, limitMs: 15_000, longestAnswer: 10_000 } as const;
@@ -43,6 +43,14 @@ export class NetworkTest {
     if (paths.length === 0)
       throw new DomainError('conflict', `The network of ${machine.name} cannot be tested. ${gaps.join(' ')}`);
     await this.record(id, paths);
+  }
+
+  /** Whether a host, or the member with that id, exchanges packets with one address of another member. */
+  async testLink(host: JoinClient | string, peerId: string, peerAddress: string): Promise<boolean> {
+    const call = await this.calls.prepare();
+    const onHost: RunProbeStep =
+      typeof host === 'string' ? runOnMember(call, await this.machines.get(host)) : (step) => host.probe(step);
+    return probeLink(onHost, runOnMember(call, await this.machines.get(peerId)), peerAddress);
   }
 
   /** Stores a result in place of all earlier ones between the same nodes. */

@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { PathEnd, PathProbe, PathProbeStep } from '#libs/contracts';
-import type { NetworkKind, NetworkPath } from '../../fleet/machines/network-paths.js';
+import { isRoutedKind, type NetworkKind, type NetworkPath } from '../../fleet/machines/network-paths.js';
 
 /** Has one host carry out a step of the network test. */
 export type RunProbeStep = (step: PathProbeStep) => Promise<PathEnd[]>;
@@ -50,6 +50,13 @@ export async function probePaths(
     passesForeignSources: hasForeignSource(far),
     passesOverlay: arrivedAtAll([near, far], 'overlay'),
   }));
+}
+
+/** Whether test packets pass in both directions between a host and one address of its peer. */
+export async function probeLink(onHost: RunProbeStep, onPeer: RunProbeStep, peerAddress: string): Promise<boolean> {
+  const paths = await probePaths(onHost, { id: '', addresses: [peerAddress], run: onPeer });
+  // Broadcasts are enough, because a firewall that drops the other test packets may still allow the link's own port.
+  return paths.some(({ kind, passesOverlay }) => !isRoutedKind(kind) || passesOverlay);
 }
 
 const arrivedAtAll = (ends: readonly PathEnd[], probe: PathProbe): boolean =>
