@@ -14237,6 +14237,8 @@ export interface components {
         HaRequirementsView: {
             /** @description What still needs a free address, such as `the manager`. */
             addressesNeeded: string[];
+            /** @description The replication network that a new run uses unless it is given another. Null if there is none. */
+            replicationNetwork: string | null;
             /** @description The servers and witnesses that do not report, and can be replaced. */
             silentNodes: components["schemas"]["HaNodeView"][];
             /** @description Whether the managers are paired. No second server is needed then. */
@@ -14271,6 +14273,12 @@ export interface components {
              *     ]
              */
             siteAddresses?: string[];
+            /**
+             * @description The network of a direct cable, or another network that carries only the store's replication. Each server needs an
+             *     address in it. Defaults to that of the latest run; null uses none.
+             * @example 10.9.0.0/30
+             */
+            replicationNetwork?: string | null;
             /** @description Sets the outage tolerance before the first pair is created. */
             outageToleranceSeconds?: number;
             /** @description Sets the interval between the directors' VRRP adverts. */

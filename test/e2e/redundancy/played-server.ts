@@ -88,6 +88,8 @@ export class PlayedServer {
   checks: CheckResult[] = [];
   testRequest: unknown;
   installFault: string | null = null;
+  /** The address of a second interface, in a /24 network. */
+  cableAddress: string | null = null;
   readonly installed = new Set<PackageSet>();
   /** Every document that the node has received. */
   readonly documents: MachineState[] = [];
@@ -143,7 +145,12 @@ export class PlayedServer {
       hasDrbd: installed.has('store-replica'),
     };
     // An agent names its sections only after its first document.
-    node.more = { ...abilities, ...(node.state === null ? { sections: [] } : this.describeWork(node.state)) };
+    const addresses = this.listCableAddresses().map((one) => ({ ...one, device: 'eth1', mac: null, managed: false }));
+    node.more = {
+      ...abilities,
+      addresses,
+      ...(node.state === null ? { sections: [] } : this.describeWork(node.state)),
+    };
     node.voting = { ...node.voting, id: node.state?.sections?.arbiter?.id };
     const pair = node.state?.sections?.managerPair;
     if (pair === undefined || !this.holds(pair.id)) return;
@@ -155,6 +162,10 @@ export class PlayedServer {
 
   holds(roleId: string): boolean {
     return this.node?.elector.report().some(({ id, state }) => id === roleId && state === 'active') ?? false;
+  }
+
+  private listCableAddresses(): { address: string; prefixLength: number }[] {
+    return this.cableAddress === null ? [] : [{ address: this.cableAddress, prefixLength: 24 }];
   }
 
   private describeWork(state: MachineState): Partial<MachineReport> {
@@ -221,7 +232,10 @@ export class PlayedServer {
       osName: 'Debian',
       architecture: 'x64',
     };
-    const links = [{ device: 'eth0', mac: null, mtu: 1500, addresses: [{ address, prefixLength: 24 }] }];
+    const links = [
+      { device: 'eth0', mac: null, mtu: 1500, addresses: [{ address, prefixLength: 24 }] },
+      ...this.listCableAddresses().map((one) => ({ device: 'eth1', mac: null, mtu: 1500, addresses: [one] })),
+    ];
     return { nodeId, hostname, ...system, now: new Date().toISOString(), memberOf: null, links };
   }
 

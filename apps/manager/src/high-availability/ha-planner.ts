@@ -1,14 +1,16 @@
 import { Injectable } from '@nestjs/common';
 import type { CheckResult } from '#libs/contracts';
 import { canonicalAddress, familyOf, type MachineRole } from '#libs/domain';
-import { DomainError } from '#libs/errors';
+import { DomainError, messageOf } from '#libs/errors';
 import { parseJoinKey } from '#libs/join-key';
 import { isInOverlay, type OverlayNetworks } from '#libs/net';
 import { readCluster } from '../fleet/cluster/read-cluster.js';
 import { findProvider } from '../fleet/machine-documents/routed-addresses.js';
 import { livingPair } from '../fleet/cluster/manager-pair.js';
 import { SegmentQuestions } from '../fleet/segment/segment-questions.js';
+import type { JoinClient } from '../nodes/joining/join-client.js';
 import { describePath } from '../nodes/joining/network-checks.js';
+import { NetworkTest } from '../nodes/joining/network-test.js';
 import { chooseOverlayNetworks } from '../nodes/overlay/choose-networks.js';
 import { type JoinPlans, NodeExaminer } from '../nodes/joining/node-examiner.js';
 import { addressesOf } from '../nodes/joining/own-addresses.js';
@@ -22,20 +24,32 @@ import { readDnsFacts } from './read-dns-facts.js';
 import { findNatObstacles, listDnsNotes } from './rules/dns-notes.js';
 import { type Facts, findManagerNode, findNode, type NodeFacts } from './rules/facts.js';
 import { assignAddresses, type Host, type Layout, listSharedRoles } from './rules/layout.js';
+import { findLinkEnds } from './rules/link-ends.js';
 import { findObstacles } from './rules/obstacles.js';
 import { listFreeOverlayAddresses, usesOverlay } from './rules/overlay-choice.js';
 import { listNetworkNotes } from './rules/plan-network.js';
 import { listNotes, planSteps } from './rules/plan-steps.js';
+import {
+  addsReplica,
+  findKeptNetwork,
+  findReplicationObstacles,
+  listReplicationNotes,
+} from './rules/replication-network.js';
 import type { HaRun } from './rules/run.js';
 
 interface ExaminedHost extends Host {
   readonly checks: readonly CheckResult[];
   /** Null for a member. */
   readonly joinKey: string | null;
+  /** The connection to a host that has not joined yet. */
+  readonly client?: JoinClient;
 }
 
 export interface Plan {
-  readonly run: Pick<HaRun, 'title' | 'firstId' | 'secondId' | 'steps' | 'notes' | 'formerManagerAddress'>;
+  readonly run: Pick<
+    HaRun,
+    'title' | 'firstId' | 'secondId' | 'steps' | 'notes' | 'formerManagerAddress' | 'replicationNetwork'
+  >;
   readonly hosts: readonly ExaminedHost[];
   readonly network: string | undefined;
   readonly obstacles: readonly string[];
@@ -48,11 +62,12 @@ export class HaPlanner {
   constructor(
     private readonly facts: FactsReader,
     private readonly examiner: NodeExaminer,
+    private readonly networkTest: NetworkTest,
     private readonly segment: SegmentQuestions,
     private readonly transactor: Transactor,
   ) {}
 
-  async plan(actor: Actor, input: StartHaRun): Promise<Plan> {
+  async plan(actor: Actor, input: StartHaRun, latest: HaRun | null): Promise<Plan> {
     const facts = await this.facts.read();
     const first = findManagerNode(facts);
     if (first === undefined) {
@@ -65,6 +80,8 @@ export class HaPlanner {
     const hosts = witness === null ? [second] : [second, witness];
     const paths = second.networkPaths ?? [];
     const overlay = usesOverlay(facts, input, paths) ? await this.chooseOverlay(facts, hosts) : null;
+    const keptNetwork = findKeptNetwork(facts, first.id, latest);
+    const { replicationNetwork = keptNetwork } = input;
     const layout = {
       first,
       second,
@@ -73,25 +90,40 @@ export class HaPlanner {
       overlay,
       ...readAddresses(facts, input, overlay),
       storeDevice,
+      replicationNetwork,
       outageToleranceSeconds,
       advertMilliseconds,
       skipDrill,
       routerAddress: readRouterAddress(input),
     };
     const dns = await readDnsFacts(this.transactor.reader, facts, layout);
-    const obstacles = [...describeChecks(hosts, 'fail'), ...findObstacles(facts, layout), ...findNatObstacles(dns)];
+    const obstacles = [
+      ...describeChecks(hosts, 'fail'),
+      ...findObstacles(facts, layout),
+      ...findReplicationObstacles(facts, layout, keptNetwork),
+      ...findNatObstacles(dns),
+    ];
     return {
       hosts,
       network: paths.map(describePath).join(' ') || undefined,
-      obstacles: obstacles.length > 0 ? obstacles : await this.probeAddresses(actor, facts, layout),
+      obstacles:
+        obstacles.length > 0
+          ? obstacles
+          : [...(await this.probeAddresses(actor, facts, layout)), ...(await this.probeLink(facts, layout, second))],
       warnings: describeChecks(hosts, 'warn'),
       run: {
         title: lost === null ? `Pair ${first.name} with ${second.name}` : `Replace ${lost.name}`,
         firstId: first.id,
         secondId: second.id,
         formerManagerAddress: facts.quorumIp,
+        replicationNetwork,
         steps: planSteps(facts, layout),
-        notes: [...listNotes(facts, layout), ...listNetworkNotes(facts, layout), ...listDnsNotes(dns)],
+        notes: [
+          ...listNotes(facts, layout),
+          ...listNetworkNotes(facts, layout),
+          ...listReplicationNotes(facts, layout),
+          ...listDnsNotes(dns),
+        ],
       },
     };
   }
@@ -155,6 +187,7 @@ export class HaPlanner {
       routedNetworks: facts.addressProviders.flatMap(({ networks }) => networks),
       checks: [...(await this.examiner.ownChecks(node)), ...checks],
       joinKey,
+      client: node.client,
     };
   }
 
@@ -174,6 +207,22 @@ export class HaPlanner {
     } catch (error) {
       if (error instanceof DomainError && error.code === 'address-in-use') return [error.message];
       throw error;
+    }
+  }
+
+  /** Has the two servers exchange test packets over the replication network. */
+  private async probeLink(facts: Facts, layout: Layout, second: ExaminedHost): Promise<string[]> {
+    const { first, replicationNetwork: network } = layout;
+    if (network === null || !addsReplica(facts, layout)) return [];
+    const ends = findLinkEnds(network, first, second);
+    if ('fault' in ends) return [ends.fault];
+    const link = `between ${ends.first.address} of ${first.name} and ${ends.second.address} of ${second.name}`;
+    try {
+      return (await this.networkTest.testLink(second.client ?? second.id, first.id, ends.first.address))
+        ? []
+        : [`No test packets pass ${link}. Check that the cable connects the two interfaces with these addresses.`];
+    } catch (error) {
+      return [`The replication network ${link} could not be tested (${messageOf(error)}). Try again.`];
     }
   }
 }

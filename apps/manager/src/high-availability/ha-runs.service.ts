@@ -31,8 +31,9 @@ export class HaRunsService {
   async start(actor: Actor, input: StartHaRun, dryRun: boolean): Promise<HaRunView> {
     // Planning connects to the hosts of the join keys, which needs the same permissions as the run.
     if (input.joinKey !== undefined || input.witnessKey !== undefined) assertAllowed(actor, []);
-    assertNotRunning(await this.runs.find());
-    const plan = await this.planner.plan(actor, input);
+    const latest = await this.runs.find();
+    assertNotRunning(latest);
+    const plan = await this.planner.plan(actor, input, latest);
     if (!dryRun) assertStartable(plan, input);
     assertAllowed(actor, plan.run.steps);
     const joinKeys: Record<string, string> = {};

@@ -34,7 +34,7 @@ export class HighAvailabilityController {
   @ApiOkResponse({ type: HaRequirementsView, description: 'The requirements.' })
   @Refuses()
   async requirements(): Promise<HaRequirementsView> {
-    return toRequirementsView(await this.facts.read());
+    return toRequirementsView(await this.facts.read(), await this.runs.find());
   }
 
   /**

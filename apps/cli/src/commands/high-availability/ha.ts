@@ -22,6 +22,7 @@ interface StartOptions extends RunOptions, TieBreakerOptions {
   readonly mailAddress?: string;
   readonly overlay?: boolean;
   readonly storeDevice?: string;
+  readonly replicationNetwork?: string;
   readonly outageTolerance?: number;
   readonly failoverAdvert?: number;
   readonly acceptWarnings?: boolean;
@@ -111,6 +112,10 @@ const withStartOptions = (command: Command): Command =>
     )
     .option('--name <name>', 'name of the new node (default: its hostname)')
     .option('--store-device <path>', 'an empty device on the new server, if the store is on a device')
+    .option(
+      '--replication-network <network>',
+      "replicate the store over a direct cable with this network, such as 10.9.0.0/30, or none (default: the latest run's)",
+    )
     .option('--accept-warnings', 'start although the test of a new host has warnings');
 
 const toRunFields = ({ skipDrill, stepTimeout }: RunOptions): Schemas['ResumeHaRun'] =>
@@ -122,7 +127,7 @@ async function start(
   options: StartOptions,
   replacesNodeId?: string,
 ): Promise<void> {
-  const { name, witnessName, addresses, storeDevice, acceptWarnings } = options;
+  const { name, witnessName, addresses, storeDevice, replicationNetwork, acceptWarnings } = options;
   const body = omitUnset({
     ...toRunFields(options),
     joinKey: key === '-' ? readText('-') : key,
@@ -136,6 +141,7 @@ async function start(
     mailAddress: options.mailAddress,
     overlay: options.overlay,
     storeDevice,
+    replicationNetwork: replicationNetwork === 'none' ? null : replicationNetwork,
     outageToleranceSeconds: options.outageTolerance,
     advertMilliseconds: options.failoverAdvert,
     acceptWarnings,

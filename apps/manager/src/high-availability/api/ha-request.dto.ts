@@ -2,9 +2,9 @@ import { ApiPropertyOptional } from '@nestjs/swagger';
 import { Type } from 'class-transformer';
 import { ArrayMaxSize, IsArray, IsBoolean, IsDivisibleBy, IsObject, Matches, ValidateNested } from 'class-validator';
 import { DEVICE } from '../../storage/stores/store.dto.js';
-import { IsAddress } from '../../platform/http/bodies/is-address.js';
+import { IsAddress, IsNetworkWithPrefix } from '../../platform/http/bodies/is-address.js';
 import { IsJoinKey } from '../../nodes/joining/joining.dto.js';
-import { IsName, Optional } from '../../platform/http/bodies/text.js';
+import { IsName, Nullable, Optional } from '../../platform/http/bodies/text.js';
 import { Between, IsId } from '../../redundancy/model/fields.js';
 import { TieBreakerSpec } from '../../redundancy/model/settings.dto.js';
 
@@ -87,6 +87,15 @@ export class StartHaRun extends ResumeHaRun {
   @Optional()
   @Matches(DEVICE, { message: 'must be a device such as /dev/vdb' })
   storeDevice?: string;
+
+  /**
+   * The network of a direct cable, or another network that carries only the store's replication. Each server needs an
+   * address in it. Defaults to that of the latest run; null uses none.
+   */
+  @ApiPropertyOptional({ type: 'string', nullable: true, example: '10.9.0.0/30' })
+  @Nullable()
+  @IsNetworkWithPrefix()
+  replicationNetwork?: string | null;
 
   /** Sets the outage tolerance before the first pair is created. */
   @Optional()

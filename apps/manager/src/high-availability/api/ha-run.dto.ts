@@ -4,6 +4,7 @@ import { livingPair } from '../../fleet/cluster/manager-pair.js';
 import { type Facts, findManagerNode } from '../rules/facts.js';
 import { assignAddresses, listStores } from '../rules/layout.js';
 import { needsMailAddress, needsSiteAddress } from '../rules/public-addresses.js';
+import { findKeptNetwork } from '../rules/replication-network.js';
 import { type HaRun, RUN_STATES, type Step } from '../rules/run.js';
 import { RemedyProperty } from '../../platform/http/problems/remedy.dto.js';
 
@@ -113,12 +114,16 @@ export class HaRequirementsView {
   /** Whether a new server needs an empty device for its copy of the store. */
   needsStoreDevice!: boolean;
 
+  /** The replication network that a new run uses unless it is given another. Null if there is none. */
+  @ApiProperty({ type: 'string', nullable: true })
+  replicationNetwork!: string | null;
+
   /** The servers and witnesses that do not report, and can be replaced. */
   @ApiProperty({ type: [HaNodeView] })
   silentNodes!: HaNodeView[];
 }
 
-export function toRequirementsView(facts: Facts): HaRequirementsView {
+export function toRequirementsView(facts: Facts, latest: HaRun | null): HaRequirementsView {
   const [firstId, pair] = [findManagerNode(facts)?.id ?? '', livingPair(facts)];
   const own = facts.nodes.filter(
     ({ id, roles }) => pair !== null && ([pair.primaryId, pair.secondaryId].includes(id) || roles.join() === 'witness'),
@@ -130,6 +135,7 @@ export function toRequirementsView(facts: Facts): HaRequirementsView {
     needsSiteAddress: needsSiteAddress(facts, firstId),
     needsMailAddress: needsMailAddress(facts, firstId),
     needsStoreDevice: listStores(facts, firstId).some(({ device }) => device !== null),
+    replicationNetwork: findKeptNetwork(facts, firstId, latest),
     silentNodes: own.flatMap(({ id, name, report }) => (report === null ? { nodeId: id, name } : [])),
   };
 }

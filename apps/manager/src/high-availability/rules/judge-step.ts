@@ -14,6 +14,7 @@ import {
 } from './judge-addresses.js';
 import { judgeOverlay, judgeOverlayServers, judgePanel, judgeProviders } from './judge-overlay.js';
 import { judgeDrained, judgeNotServing, judgeServing } from './judge-serving.js';
+import { findLinkEnds } from './link-ends.js';
 import { findLossObstacles } from './obstacles.js';
 import { whyDirectorsUnready, whyRoleUnready, whyUnready } from './readiness.js';
 import type { Goal } from './run.js';
@@ -37,6 +38,16 @@ const getDatabase = ({ databases }: Facts, serviceId: string): ServiceCondition 
 
 const waitForRole = ({ roles }: Facts, roleId: string): Verdict =>
   waitFor(whyRoleUnready(roles.find(({ id }) => id === roleId)));
+
+function addReplica({ facts, firstId, secondId }: Situation, goal: Goal & { kind: 'replica' }): Verdict {
+  const { storeId, address, device, network } = goal;
+  const replica = { nodeId: secondId, address, device };
+  if (network === undefined) return act({ kind: 'set-replica', storeId, replica });
+  // The ends are found again, because the cable may have been unplugged or renumbered since the run was planned.
+  const ends = findLinkEnds(network, getNode(facts, firstId), getNode(facts, secondId));
+  if ('fault' in ends) return waitFor(ends.fault);
+  return act({ kind: 'set-replica', storeId, replica: { ...replica, linkAddress: ends.second.address } });
+}
 
 const JUDGES: Judges = {
   joined({ facts }, goal) {
@@ -94,11 +105,10 @@ const JUDGES: Judges = {
   drained: judgeDrained,
   'not-serving': judgeNotServing,
 
-  replica({ facts, secondId }, { storeId, address, device }) {
-    const replica = findReplica(facts, storeId);
-    const wanted = { nodeId: secondId, address, device };
-    if (replica === null) return act({ kind: 'set-replica', storeId, replica: wanted });
-    const { state, reason } = replicaStatus(replica, facts.nodes);
+  replica(situation, goal) {
+    const replica = findReplica(situation.facts, goal.storeId);
+    if (replica === null) return addReplica(situation, goal);
+    const { state, reason } = replicaStatus(replica, situation.facts.nodes);
     return waitFor(state === 'syncing' || state === 'in-sync' ? null : reason);
   },
 

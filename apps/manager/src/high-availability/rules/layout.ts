@@ -25,6 +25,8 @@ export interface Layout {
   /** The networks that the overlay has, or will get. Null if the pair does not use it. */
   readonly overlay: OverlayNetworks | null;
   readonly storeDevice: string | null;
+  /** The network, such as that of a direct cable, over which the store is replicated. Null leaves that to the store. */
+  readonly replicationNetwork: string | null;
   readonly outageToleranceSeconds: number | null;
   readonly advertMilliseconds: number | null;
   readonly skipDrill: boolean;

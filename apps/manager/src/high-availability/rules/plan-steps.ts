@@ -89,7 +89,7 @@ const planTieBreaker = ({ routerAddress: address }: Layout): PlannedStep[] =>
 
 function planSites(
   facts: Facts,
-  { first, second, storeDevice, mailAddress, overlay }: Layout,
+  { first, second, storeDevice, replicationNetwork: network, mailAddress, overlay }: Layout,
   roles: readonly MachineRole[],
   addressOf: (id: string) => string,
 ): PlannedStep[] {
@@ -108,8 +108,8 @@ function planSites(
   const { id: storeId, name } = store;
   const address = addressOf(storeId);
   const replicate = step(
-    `Replicate the store ${name} at ${address}`,
-    { kind: 'replica', storeId, address, device: storeDevice },
+    `Replicate the store ${name} at ${address}${network === null ? '' : `, over the network ${network}`}`,
+    { kind: 'replica', storeId, address, device: storeDevice, ...(network !== null && { network }) },
     STORE_PAUSE,
   );
   const copy = step(`Copy the store ${name} to ${second.name}`, { kind: 'replica-in-sync', storeId });

@@ -25,7 +25,14 @@ export type Goal =
   | { readonly kind: 'roles'; readonly roles: readonly MachineRole[] }
   | { readonly kind: 'director-pair'; readonly advertMilliseconds: number | null }
   | { readonly kind: 'serving'; readonly nodeId: string; readonly roles: readonly MachineRole[] }
-  | { readonly kind: 'replica'; readonly storeId: string; readonly address: string; readonly device: string | null }
+  | {
+      readonly kind: 'replica';
+      readonly storeId: string;
+      readonly address: string;
+      readonly device: string | null;
+      /** The replication network, if the admin has named one. */
+      readonly network?: string;
+    }
   | { readonly kind: 'replica-in-sync' | 'no-replica'; readonly storeId: string }
   | { readonly kind: 'database-pair'; readonly serviceId: string; readonly address: string }
   | { readonly kind: 'no-database-standby'; readonly serviceId: string }
@@ -75,6 +82,8 @@ export interface HaRun extends Servers {
   readonly failure: Failure | null;
   readonly timeoutSeconds: number;
   readonly formerManagerAddress: string | null;
+  /** The next run uses this network too, unless it is given another. Runs of release 0.4 lack the field. */
+  readonly replicationNetwork?: string | null;
   /** The encrypted join keys, by node id. */
   readonly joinKeys: Readonly<Record<string, string>>;
   readonly startedBy: OperationActor;

@@ -20,12 +20,21 @@ function refusalWithPrefix(value: unknown): string | null {
   return isLength ? null : `must have a prefix of 1 to ${longest} bits`;
 }
 
+function refusalAsNetwork(value: unknown): string | null {
+  const hasPrefix = typeof value === 'string' && value.includes('/') && isText(splitPrefix(value).address);
+  return hasPrefix ? refusalWithPrefix(value) : 'must be a network with its prefix length, such as 10.9.0.0/30';
+}
+
 /** Requires an IPv4 or IPv6 address that a host can use. Rejects zones, netmasks and short forms such as `127.1`. */
 export const IsAddress = (options: ValidationOptions = {}): PropertyDecorator => decorate(options, refusalOf);
 
 /** Like `IsAddress`, but allows a prefix length: `192.0.2.80/24`. */
 export const IsAddressOfNetwork = (options: ValidationOptions = {}): PropertyDecorator =>
   decorate(options, refusalWithPrefix);
+
+/** Requires a prefix length. Host bits may be set, so that an address can be pasted from `ip address`. */
+export const IsNetworkWithPrefix = (options: ValidationOptions = {}): PropertyDecorator =>
+  decorate(options, refusalAsNetwork);
 
 const decorate =
   (options: ValidationOptions, refusalOf: (value: unknown) => string | null): PropertyDecorator =>
