@@ -104,6 +104,30 @@ describe('the wizard for two servers', () => {
     await page.getByText('change A from 10.77.0.1 to 10.77.0.81').waitFor();
   });
 
+  it('checks the network of a direct cable, and offers that of the latest run', async () => {
+    tellPageOnFailure(page);
+    const field = page.getByLabel('Network of a direct cable');
+    await button('Back').click();
+    await field.fill('10.9.0.1');
+    await button('Check').click();
+    await page.getByText('Must be a network with its prefix length').waitFor();
+    await expectFit(page, 'two-servers-cable');
+    await field.fill('10.9.0.0/30');
+    await button('Check').click();
+    await page.getByText('server-1 has no address in the replication network 10.9.0.0/30').waitFor();
+
+    await manager.query(`UPDATE ha_run SET run = run || '{"replicationNetwork": "10.8.0.0/30"}'`);
+    await page.reload();
+    await button('Make highly available…').click();
+    expect(await field.inputValue()).toBe('10.8.0.0/30');
+    await field.clear();
+    await page.getByLabel('Join key of the new host').fill(servers.all[1]?.joinKey ?? '');
+    await page.getByLabel('New address for the sites').fill('10.77.0.81');
+    await page.getByLabel('encrypted overlay network').check();
+    await button('Check').click();
+    await page.getByRole('dialog').getByText('Offer the panel and the API at 10.77.0.81').waitFor();
+  });
+
   it("says on a node's page why its network cannot be tested", async () => {
     tellPageOnFailure(page);
     await page.goto(`/panel/nodes/${servers.all[0]?.id ?? ''}/network`);

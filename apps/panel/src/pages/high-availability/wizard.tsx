@@ -49,6 +49,25 @@ function TieBreakerChoice({
   );
 }
 
+function ReplicationNetworkField(props: {
+  keptNetwork: string | null;
+  request: Request;
+  onChange: (next: Request) => void;
+}): ReactElement {
+  const { keptNetwork, request, onChange } = props;
+  // A request without the field keeps the network of the latest run, so an emptied field is sent as null.
+  const { replicationNetwork = keptNetwork } = request;
+  return (
+    <TextField
+      label={t.replicationNetwork}
+      help={t.replicationNetworkHelp}
+      pointer="/replicationNetwork"
+      value={replicationNetwork ?? ''}
+      onChange={(next) => onChange({ ...request, replicationNetwork: next.trim() || null })}
+    />
+  );
+}
+
 function HostFields(props: {
   requirements: WizardProps['requirements'];
   request: Request;
@@ -70,6 +89,7 @@ function HostFields(props: {
       {!isReplacement && <TieBreakerChoice request={request} onChange={onChange} />}
       <AddressFields requirements={requirements} request={request} onChange={onChange} />
       {needsStoreDevice && <TextField {...bind('storeDevice')} placeholder="/dev/vdb" />}
+      <ReplicationNetworkField keptNetwork={requirements.replicationNetwork} request={request} onChange={onChange} />
       <Tick
         label={t.drill}
         isChecked={request.skipDrill !== true}

@@ -25,6 +25,9 @@ export const twoServers = {
     mailAddressHelp: 'A second such IPv4 address. Set its reverse DNS name first.',
     overlay: 'Always connect the servers through the encrypted overlay network',
     storeDevice: 'Empty device for the copy of the store',
+    replicationNetwork: 'Network of a direct cable (optional)',
+    replicationNetworkHelp:
+      'The store is replicated over it. First give each server an address in it, such as 10.9.0.1/30 and 10.9.0.2/30.',
     name: 'Name of the new node',
     witnessName: 'Name of the witness',
     nameHelp: 'Leave empty to use its hostname.',
