@@ -110,7 +110,7 @@ describe('the wizard for two servers', () => {
     await button('Back').click();
     await field.fill('10.9.0.1');
     await button('Check').click();
-    await page.getByText('Must be a network with its prefix length').waitFor();
+    await page.getByText('Must be a network with its prefix length').first().waitFor();
     await expectFit(page, 'two-servers-cable');
     await field.fill('10.9.0.0/30');
     await button('Check').click();

@@ -64,7 +64,7 @@ describe('two servers with a direct cable', { timeout: 600_000 }, () => {
   it('are refused until the cable can carry the replication', async () => {
     for (const replicationNetwork of ['10.9.0.1', '10.9.0.0/33', '10.9.0.1,10.9.0.2', 'eth1', '', ['10.9.0.0/24']]) {
       const { status, text } = await admin.post('/high-availability', { replicationNetwork });
-      expect([status, text]).toEqual([422, expect.stringContaining('/replicationNetwork')]);
+      expect([status, text]).toEqual([400, expect.stringContaining('/replicationNetwork')]);
     }
     expect(await enable(`${ADDRESSES} ${CABLE}`, 5)).toContain('server-2 has no address in the replication network');
     second.cableAddress = '10.9.0.2';
