@@ -8,7 +8,7 @@ import { guestInitramfs } from './kernel/initramfs.js';
 import type { LabLayout, MachineLayout } from './machines/layout.js';
 import { argvInNetwork, BUSYBOX } from './machines/namespace-exec.js';
 import { guestArgv, type Accelerator } from './qemu/arguments.js';
-import { CONTROL_FD, Guest } from './qemu/guest.js';
+import { CONTROL_FD, Guest, MONITOR_FD } from './qemu/guest.js';
 import { runFolder } from './run/run-record.js';
 import { mustRun, Runner } from './programs/runner.js';
 
@@ -47,7 +47,8 @@ export async function bootGuest(plan: GuestPlan, own?: MachineLayout): Promise<G
   await writeFile(initramfs, archive);
   const consoleLog = join(plan.stateDir, `${prefix}guest-console.log`);
   await rm(consoleLog, { force: true });
-  const { accelerator, memoryMb, kernelArguments } = plan;
+  const { memoryMb, kernelArguments } = plan;
+  const accelerator = own?.spec.countsInstructions === true ? 'icount' : plan.accelerator;
   const argv = guestArgv(
     { accelerator, kernelImage: plan.kernel.image, initramfs, memoryMb, kernelArguments },
     {
@@ -57,6 +58,7 @@ export async function bootGuest(plan: GuestPlan, own?: MachineLayout): Promise<G
         own?.nics.map((_nic, card) => ownTapName(plan.layout.machines.indexOf(own), card)) ??
         plan.layout.segments.map((_name, segment) => tapName(segment)),
       controlFd: CONTROL_FD,
+      monitorFd: MONITOR_FD,
       consoleLog,
     },
   );

@@ -5,6 +5,7 @@ import { GUEST_NAMESPACE_FOLDER } from './guest-side.js';
 import { LocalPrograms } from './programs/local-programs.js';
 import { Machine, type MachineHome } from './machines/machine.js';
 import { tiedToOwner } from './machines/namespace-exec.js';
+import type { OwnGuest } from './own-guest.js';
 import { namespaceFolder } from './run/run-record.js';
 import { Steps } from './run/steps.js';
 import { takeDown } from './run/teardown.js';
@@ -59,9 +60,12 @@ export class Lab {
 
   /** Boots a machine that has its own guest again, after `killAll` has powered it off. */
   async powerOn(name: string): Promise<void> {
-    const machine = this.running.ownGuests.find((one) => one.name === name);
-    if (machine === undefined) throw new LabError('lab-bad-option', `${name} has no guest of its own.`);
-    await machine.powerOn();
+    await this.ownGuest(name).powerOn();
+  }
+
+  /** Returns how many instructions a machine has executed since its boot. Asking costs the machine none. */
+  async countInstructions(name: string): Promise<number> {
+    return this.ownGuest(name).countInstructions();
   }
 
   /** Removes everything except the files in the state directory. It is safe to call again. */
@@ -72,5 +76,11 @@ export class Lab {
       await takeDown(this.running.stateDir, this.running.record);
     });
     return this.takingDown;
+  }
+
+  private ownGuest(name: string): OwnGuest {
+    const machine = this.running.ownGuests.find((one) => one.name === name);
+    if (machine === undefined) throw new LabError('lab-bad-option', `${name} has no guest of its own.`);
+    return machine;
   }
 }

@@ -51,8 +51,18 @@ export class OwnGuest implements LabMachine {
     return cwd === undefined ? [...argv] : ['env', '-C', cwd, ...argv];
   }
 
+  async countInstructions(): Promise<number> {
+    if (this.spec.countsInstructions !== true)
+      throw new LabError('lab-bad-option', `${this.name} needs the option countsInstructions.`);
+    return this.runningGuest().monitor.countInstructions();
+  }
+
   private runner(): Runner {
+    return new Runner(this.runningGuest().channel);
+  }
+
+  private runningGuest(): Guest {
     if (this.guest === undefined) throw new LabError('lab-guest-gone', `${this.name} has no power.`);
-    return new Runner(this.guest.channel);
+    return this.guest;
   }
 }

@@ -28,6 +28,8 @@ export interface MachineSpec {
   readonly defaultRouteVia?: string;
   /** Only for a machine in its own guest: an ext4 image file on the host, which survives a power cut. */
   readonly disk?: { readonly file: string; readonly mountPoint: string };
+  /** Only for a machine in its own guest: emulate one CPU, even if KVM works, so that `Lab.countInstructions` works. */
+  readonly countsInstructions?: boolean;
 }
 
 /** A progress event for one step of bringing the lab up or down. */

@@ -6,6 +6,7 @@ const devices = {
   writableShares: [{ tag: 'rw0', path: '/s/a,b' }],
   taps: ['tap0', 'tap1'],
   controlFd: 3,
+  monitorFd: 4,
   consoleLog: '/s/console.log',
 };
 

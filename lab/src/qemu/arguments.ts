@@ -1,6 +1,7 @@
 import { CONTROL_PORT_NAME, ROOT_TAG, type Share } from '../kernel/init-script.js';
 
-export type Accelerator = 'kvm' | 'tcg';
+/** `icount` is an emulation that counts the guest's instructions. */
+export type Accelerator = 'kvm' | 'tcg' | 'icount';
 
 export interface GuestHardware {
   readonly accelerator: Accelerator;
@@ -17,6 +18,8 @@ export interface GuestDevices {
   readonly taps: readonly string[];
   /** Open file descriptor of the control channel's socket in QEMU. */
   readonly controlFd: number;
+  /** Open file descriptor of the socket of QEMU's monitor. */
+  readonly monitorFd: number;
   readonly consoleLog: string;
   readonly disk?: string | undefined;
 }
@@ -36,11 +39,16 @@ const KERNEL_ARGUMENTS = [
  * included because it fills the entropy pool at boot.
  */
 const PLAIN_PROCESSOR = 'qemu64,+ssse3,+sse4.1,+sse4.2,+popcnt,+cx16,+rdrand,+aes,+pclmulqdq,+rdtscp,+arat';
-const TRANSLATED = ['-accel', 'tcg,thread=multi', '-cpu', PLAIN_PROCESSOR];
+const PROCESSORS: Readonly<Record<Accelerator, readonly string[]>> = {
+  kvm: ['-accel', 'kvm', '-cpu', 'host', '-smp', '2'],
+  tcg: ['-accel', 'tcg,thread=multi', '-cpu', PLAIN_PROCESSOR, '-smp', '2'],
+  // Each instruction takes one nanosecond of the guest's time. A second CPU would add the instructions that it spins
+  // while it waits for the first, because QEMU runs them in turns.
+  icount: ['-accel', 'tcg', '-icount', 'shift=0', '-cpu', PLAIN_PROCESSOR, '-smp', '1'],
+};
 
 /** QEMU's argv without any device (qemu-system-x86_64(1)). */
 export function bareGuestArgv(hardware: GuestHardware): string[] {
-  const accelerator = hardware.accelerator === 'kvm' ? ['-accel', 'kvm', '-cpu', 'host'] : TRANSLATED;
   return [
     'qemu-system-x86_64',
     '-nodefaults',
@@ -50,9 +58,7 @@ export function bareGuestArgv(hardware: GuestHardware): string[] {
     'none',
     '-machine',
     'pc',
-    ...accelerator,
-    '-smp',
-    '2',
+    ...PROCESSORS[hardware.accelerator],
     '-m',
     `${hardware.memoryMb}`,
     '-kernel',
@@ -91,6 +97,10 @@ export function guestArgv(hardware: GuestHardware, devices: GuestDevices): strin
     `socket,id=control,fd=${devices.controlFd}`,
     '-device',
     `virtserialport,chardev=control,name=${CONTROL_PORT_NAME}`,
+    '-chardev',
+    `socket,id=monitor,fd=${devices.monitorFd}`,
+    '-mon',
+    'chardev=monitor,mode=control',
   ];
 }
 

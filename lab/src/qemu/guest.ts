@@ -7,14 +7,16 @@ import { LabError } from '../errors.js';
 import { tiedToOwner } from '../machines/namespace-exec.js';
 import { measureStallMs, sampleBoot } from './boot-progress.js';
 import { GuestChannel } from './guest-channel.js';
+import { Monitor } from './monitor.js';
 import type { ReadyMessage } from '../wire/messages.js';
 
 /** QEMU's first free file descriptor after its standard streams. It carries the control channel. */
 export const CONTROL_FD = 3;
+export const MONITOR_FD = 4;
 const SAMPLE_EVERY_MS = 1000;
 
 export interface GuestLaunch {
-  /** QEMU's argv; it finds the control channel's socket at `CONTROL_FD`. */
+  /** QEMU's argv; it finds the control channel's socket at `CONTROL_FD`, and its monitor's at `MONITOR_FD`. */
   readonly argv: readonly string[];
   readonly consoleLog: string;
   /** How long the guest may boot without any sign of progress. The boot as a whole has no limit. */
@@ -27,6 +29,7 @@ export class Guest {
   private constructor(
     private readonly qemu: ChildProcess,
     readonly channel: GuestChannel,
+    readonly monitor: Monitor,
     readonly ready: ReadyMessage,
   ) {}
 
@@ -34,17 +37,19 @@ export class Guest {
     const [program = '', ...args] = tiedToOwner(launch.argv);
     // QEMU spends a fifth of its time on misses in its table of translated code. Huge pages reduce them.
     const env = { ...process.env, GLIBC_TUNABLES: 'glibc.malloc.hugetlb=1' };
-    const qemu = spawn(program, args, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe', 'pipe'] });
+    const qemu = spawn(program, args, { env, detached: true, stdio: ['ignore', 'pipe', 'pipe', 'pipe', 'pipe'] });
     const said: Buffer[] = [];
     for (const stream of [qemu.stdout, qemu.stderr]) stream?.on('data', (chunk: Buffer) => said.push(chunk));
-    const control = qemu.stdio[CONTROL_FD];
-    if (!(control instanceof Duplex)) throw new Error('The control channel needs a socket pair.');
+    const [control, monitorSocket] = [qemu.stdio[CONTROL_FD], qemu.stdio[MONITOR_FD]];
+    if (!(control instanceof Duplex && monitorSocket instanceof Duplex))
+      throw new Error('The control channel and the monitor each need a socket pair.');
+    const monitor = new Monitor(monitorSocket);
     const channel = new GuestChannel(control);
     qemu.once('error', (cause) => channel.fail(new LabError('lab-boot-failed', cause.message, { cause })));
     qemu.once('exit', () => channel.fail(new LabError('lab-guest-gone', 'QEMU has ended, and the guest with it.')));
     try {
       const ready = await answered(channel, qemu.pid ?? 0, launch);
-      return new Guest(qemu, channel, ready);
+      return new Guest(qemu, channel, monitor, ready);
     } catch (cause) {
       await endProcess(qemu);
       if (cause instanceof LabError && cause.code === 'lab-aborted') throw cause;
