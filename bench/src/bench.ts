@@ -11,7 +11,18 @@ export interface BenchPlace {
  */
 export interface Comparison {
   readonly name: string;
-  readonly unit: 's' | 'ms' | 'cores' | 'MB' | 'kB' | 'clicks' | 'requests' | 'queries/s' | 'score' | 'sessions';
+  readonly unit:
+    | 's'
+    | 'ms'
+    | 'cores'
+    | 'MB'
+    | 'kB'
+    | 'clicks'
+    | 'requests'
+    | 'queries/s'
+    | 'score'
+    | 'sessions'
+    | 'instructions';
   /** One number per round, in the order of the rounds. */
   readonly ours: readonly number[];
   readonly peer: readonly number[];

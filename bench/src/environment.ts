@@ -27,6 +27,7 @@ export function environment(): Readonly<Record<string, string>> {
     ipvsadm: debian('ipvsadm'),
     keepalived: debian('keepalived'),
     ldirectord: debian('ldirectord'),
+    haproxy: debian('haproxy'),
     qemu: debian('qemu-system-x86'),
   };
 }

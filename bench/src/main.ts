@@ -12,6 +12,7 @@ import { checks10k } from './checks/checks-10k.js';
 import { coreTimes } from './core/core-times.js';
 import { dnsBenches } from './dns/dns.js';
 import { failoverBenches } from './failover/failover.js';
+import { forwardingCost } from './forwarding/forwarding-cost.js';
 import { growth } from './growth/growth.js';
 import { idleAgent } from './idle/idle-agent.js';
 import { idleManager } from './idle/idle-manager.js';
@@ -41,6 +42,7 @@ const BENCHES: readonly Bench[] = [
   ...failoverBenches,
   checks10k,
   ...tableBenches,
+  forwardingCost,
   takeover,
   coreTimes,
   roles,

@@ -66,6 +66,7 @@ const SERVICES = [
   'etcd.service',
   'mariadb.service',
   'varnish.service',
+  'haproxy.service',
 ];
 
 /** The static checks of Lua, PHP, Python and shell. */
@@ -334,6 +335,8 @@ export const BENCH = [
   { package: 'dnsperf', anyOf: ['/usr/bin/dnsperf'] },
   { package: 'varnish', anyOf: ['/usr/sbin/varnishd'] },
   { package: 'wrk', anyOf: ['/usr/bin/wrk'] },
+  { package: 'haproxy', anyOf: ['/usr/sbin/haproxy'] },
+  { package: 'ethtool', anyOf: ['/usr/sbin/ethtool', '/sbin/ethtool'] },
 ];
 
 const APT_ENV = { DEBIAN_FRONTEND: 'noninteractive', LC_ALL: 'C' };

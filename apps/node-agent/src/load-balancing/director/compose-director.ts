@@ -50,7 +50,7 @@ export interface DirectorContext {
   readonly host: Host;
   readonly folder: StateDirectory;
   readonly bootId: string;
-  readonly documents: DocumentStore;
+  readonly documents: Pick<DocumentStore, 'current'>;
   readonly member: () => Membership | null;
   readonly clock: Clock;
   readonly effects?: EffectSink;
