@@ -80,4 +80,4 @@ export {
   tunnelAddressOf,
   type DesiredTunnel,
 } from './overlay/tunnel.js';
-export { renderSet } from './nft-sets.js';
+export { inFamily, renderSet } from './nft-sets.js';

@@ -11,6 +11,7 @@ import { findCutOff } from '../../../apps/node-agent/src/network/firewall/find-c
 import { FirewallFiles } from '../../../apps/node-agent/src/network/firewall/firewall-files.js';
 import { FirewallPart, listTable } from '../../../apps/node-agent/src/network/firewall/firewall.part.js';
 import { readListeners } from '../../../apps/node-agent/src/network/firewall/listeners.js';
+import { TABLE } from '../../../apps/node-agent/src/network/firewall/render-table.js';
 import { StateDirectory } from '../../../apps/node-agent/src/shared/state-directory.js';
 import { makeSection, MEMBER, NODE, STRANGER, TestHost, TOKEN, VIRTUAL_IP } from './test-hosts.js';
 
@@ -160,6 +161,39 @@ it('leaves forwarded ports alone, such as those of containers', async () => {
   await apply();
   expect(await listOpen('tcp/8025')).toEqual(['tcp/8025']);
   await node.shell('nft delete table ip containers');
+});
+
+it("accepts the reply to a request that the node's NAT has redirected", async () => {
+  await node.shell(`nft 'table ip redirects {
+    chain out { type nat hook output priority 0; udp dport 124 dnat to ${MEMBER[0]}:123; }
+  }'`);
+  await apply();
+  expect(await node.listReached(NODE[0], ['udp/124'], STRANGER[0])).toEqual(['udp/124']);
+  await node.shell('nft delete table ip redirects');
+});
+
+it('opens the port of a service only at its own addresses, and only for its own sources', async () => {
+  await apply([
+    { ...forAnyone('Service metrics', [9100]), destinations: [VIRTUAL_IP, NODE[1]] },
+    { ...forAnyone('Service other', [9101]), destinations: [NODE[0]] },
+    { ...forAnyone('Service SNMP', [161], 'udp'), destinations: [NODE[0]], sources: [MEMBER[0]] },
+  ]);
+  const places = ['tcp/9100', 'udp/161'];
+  expect(await outside.listReached(STRANGER[0], places, VIRTUAL_IP)).toEqual(['tcp/9100']);
+  expect(await outside.listReached(STRANGER[1], places)).toEqual(['tcp/9100']);
+  expect(await outside.listReached(MEMBER[0], places)).toEqual(['udp/161']);
+  expect(await listOpen(...places)).toEqual([]);
+});
+
+it('removes the chains of release 0.4, and keeps the guests that it has admitted', async () => {
+  await apply();
+  await part.admit([STRANGER[0]]);
+  for (const priority of ['mangle', 'filter'])
+    await node.shell(`nft 'add chain ${TABLE} output_${priority} { type filter hook output priority ${priority}; }'`);
+  startAgent();
+  await apply();
+  expect(await listTable(node)).not.toContain('output_');
+  expect(await listOpen(...CLUSTER)).toEqual(['tcp/7379']);
 });
 
 it('lists the listeners that it cuts off', async () => {

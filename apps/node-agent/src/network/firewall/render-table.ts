@@ -1,6 +1,6 @@
 import { type FirewallSection, MEMBERS, PORTLESS_PROTOCOLS, type TrafficRule } from '#libs/contracts';
 import { familyOf } from '#libs/domain';
-import { renderSet } from '#libs/net';
+import { inFamily, renderSet } from '#libs/net';
 
 export const TABLE = 'inet directorate_firewall';
 export const REMOVE_TABLE = `add table ${TABLE}\ndelete table ${TABLE}\n`;
@@ -9,6 +9,8 @@ const FAMILIES = [
   { family: 'ipv4', ip: 'ip' },
   { family: 'ipv6', ip: 'ip6' },
 ] as const;
+/** Chains of release 0.4. */
+const FORMER_CHAINS = ['output_mangle', 'output_filter'];
 const NUMBERS = { tcp: 6, udp: 17, sctp: 132, ...PORTLESS_PROTOCOLS };
 const INCOMING = { remote: 'saddr', local: 'daddr', port: 'dport', device: 'iifname' };
 const OUTGOING = { remote: 'daddr', local: 'saddr', port: 'sport', device: 'oifname' };
@@ -73,6 +75,29 @@ function renderRules(
   });
 }
 
+/**
+ * Accepts the services. All single ports that anyone may reach at an address share one set, so that a new connection
+ * costs one lookup however many addresses there are.
+ */
+function renderServices(section: FirewallSection, rules: readonly TrafficRule[]): string[] {
+  const isPlain = (rule: TrafficRule): boolean =>
+    rule.sources.length === 0 &&
+    rule.interface === undefined &&
+    rule.destinations.length > 0 &&
+    rule.ports.length > 0 &&
+    rule.ports.every(({ from, to }) => from === to);
+  const { plain = [], other = [] } = Object.groupBy(rules, (rule) => (isPlain(rule) ? 'plain' : 'other'));
+  const lookups = [...Map.groupBy(plain, ({ protocol }) => protocol)].flatMap(([protocol, ofProtocol]) =>
+    FAMILIES.flatMap(({ family, ip }) => {
+      const endpoints = ofProtocol.flatMap(({ destinations, ports }) =>
+        inFamily(destinations, family).flatMap((address) => ports.map(({ from }) => `${address} . ${from}`)),
+      );
+      return endpoints.length === 0 ? [] : `${ip} daddr . ${protocol} dport ${renderSet(endpoints)} accept`;
+    }),
+  );
+  return [...lookups, ...renderRules(section, other, 'accept')];
+}
+
 /** The chains that judge a packet by the rules. `cluster` sees every packet to a cluster port, `fresh` only the first. */
 function renderRuleChains(section: FirewallSection): string[] {
   const ofKind = (...kinds: TrafficRule['kind'][]): TrafficRule[] =>
@@ -84,6 +109,7 @@ function renderRuleChains(section: FirewallSection): string[] {
     .map((rule) => ({ ...rule, ports: rule.ports.filter(({ from, to }) => from === to && clusterPorts.has(from)) }))
     .filter(({ ports }) => ports.length > 0);
   const unlessMember = matchAddresses(listMembers(section), []).map((match) => `${match}return`);
+  const unlessBlocked = ofKind('block').length === 0 ? [] : ['jump blocked'];
   return [
     renderChain('blocked', [...unlessMember, ...renderRules(section, ofKind('block'), 'counter drop')]),
     renderChain('guest', [...unlessMember, ...FAMILIES.map(({ ip }) => `update @guests_${ip} { ${ip} saddr }`)]),
@@ -93,7 +119,7 @@ function renderRuleChains(section: FirewallSection): string[] {
     ),
     renderChain('cluster', [
       ...renderRules(section, ofKind('allow'), 'accept'),
-      'jump blocked',
+      ...unlessBlocked,
       ...renderRules(section, [...ofKind('cluster'), ...named], 'accept'),
       ...forGuests.flatMap((rule) =>
         FAMILIES.map(({ ip }) => `${ip} saddr @guests_${ip} tcp dport ${renderPorts([rule])} accept`),
@@ -103,23 +129,34 @@ function renderRuleChains(section: FirewallSection): string[] {
     renderChain('fresh', [
       ...forGuests.map((rule) => `udp dport ${renderPorts([rule])} jump knock`),
       ...renderRules(section, ofKind('allow'), 'accept'),
-      'jump blocked',
-      ...renderRules(section, ofKind('service'), 'accept'),
+      ...unlessBlocked,
+      ...renderServices(section, ofKind('service')),
       ...section.marks.map((mark) => `meta mark ${mark} accept`),
       'counter drop',
     ]),
   ];
 }
 
+/** Matches the TCP packets that no guarded rule applies to. There are none if such a rule covers every port. */
+function matchUnguardedTcp(guarded: readonly TrafficRule[]): string[] {
+  const rules = guarded.filter(({ protocol }) => protocol === 'tcp');
+  if (rules.some(({ ports }) => ports.length === 0)) return [];
+  return [rules.length === 0 ? '' : `tcp dport != ${renderPorts(rules)} `];
+}
+
 function renderInput(section: FirewallSection, sshPorts: readonly number[]): string {
   const guarded = section.rules.filter(isGuarded).map((rule) => ({ ...rule, sources: [] }));
+  // Every balanced packet passes this chain. The two shortcuts give most of them the verdict that they would get below.
+  const shortcut = (rest: string): string[] => matchUnguardedTcp(guarded).map((match) => `${match}${rest}`);
   return renderChain('input', [
     // The last rule drops, and not the policy, so that SSH stays open if someone flushes the chain.
     'type filter hook input priority filter + 5; policy accept',
+    ...shortcut('tcp flags & (syn | ack) != syn accept'),
     'iif lo accept',
     `tcp dport ${renderSet(sshPorts)} accept`,
-    'meta l4proto { 1, 2, 58 } accept comment "ICMP, IGMP and ICMPv6"',
     'frag frag-off != 0 accept comment "the first IPv6 fragment decides"',
+    ...shortcut('tcp flags & (syn | ack) == syn goto fresh'),
+    'meta l4proto { 1, 2, 58 } accept comment "ICMP, IGMP and ICMPv6"',
     'udp sport 67 udp dport 68 accept comment "DHCP"',
     'ip6 daddr fe80::/10 udp dport 546 accept comment "DHCPv6"',
     ...FAMILIES.map(({ ip }) => `${ip} saddr . udp sport . udp dport @asked_${ip} accept`),
@@ -141,13 +178,9 @@ function renderOutput(section: FirewallSection): string[] {
       ...renderRules(section, served, 'return', OUTGOING),
       ...FAMILIES.map(({ ip }) => `update @asked_${ip} { ${ip} daddr . udp dport . udp sport }`),
     ]),
-    // NAT and IPVS run between these two, and the reply can come from the original or from the new destination.
-    ...['mangle', 'filter'].map((priority) =>
-      renderChain(`output_${priority}`, [
-        `type filter hook output priority ${priority}; policy accept`,
-        'meta l4proto udp goto remember',
-      ]),
-    ),
+    // This runs after NAT (-100), whose new destination sends the reply, and before IPVS (-98), where the reply can come
+    // from the virtual IP. A packet that IPVS has redirected passes the hook again, with its new destination.
+    renderChain('output', ['type filter hook output priority -99; policy accept', 'meta l4proto udp goto remember']),
   ];
 }
 
@@ -161,7 +194,9 @@ export function renderTable(section: FirewallSection, sshPorts: readonly number[
     `  set asked_${ip} { type ${family}_addr . inet_service . inet_service; flags dynamic, timeout; timeout 1m; size 262144; }\n`,
   ]);
   const parts = [...sets, ...renderRuleChains(section), renderInput(section, sshPorts), ...renderOutput(section)];
-  return `add table ${TABLE}\nflush table ${TABLE}\ntable ${TABLE} {\n${parts.join('')}}\n`;
+  // Flushing keeps the chains, and even an empty one costs every packet time.
+  const removals = FORMER_CHAINS.map((name) => `add chain ${TABLE} ${name}\ndelete chain ${TABLE} ${name}\n`);
+  return `add table ${TABLE}\nflush table ${TABLE}\n${removals.join('')}table ${TABLE} {\n${parts.join('')}}\n`;
 }
 
 /** Adding an element again does not restart its timeout, so it is deleted in between. */
