@@ -11,52 +11,50 @@ import {
 const web: PacketMark = { address: '192.0.2.80', protocol: 'tcp', from: 80, to: 80, mark: 0x4401_0000 };
 const passive: PacketMark = { address: '2001:DB8:0::80', protocol: 'tcp', from: 50_000, to: 50_100, mark: 0x4401_0001 };
 
-/** The output of `nft -j list table` on Debian 12 for a table that was just written. */
-function listing(elements: readonly unknown[], rules = 6): string {
+const MAPS_OF_RELEASE_04 = ['ipv4_tcp', 'ipv4_udp', 'ipv4_sctp', 'ipv6_tcp', 'ipv6_udp', 'ipv6_sctp'];
+
+/** The output of `nft -j list table` on Debian 12, for the elements of each map and the maps that rules use. */
+function listing(maps: Readonly<Record<string, readonly unknown[]>>, used = Object.keys(maps)): string {
   const chains = ['prerouting', 'output'];
   return JSON.stringify({
     nftables: [
       { metainfo: { version: '1.0.6', json_schema_version: 1 } },
       { table: { family: 'inet', name: 'directorate', handle: 1 } },
-      { map: { family: 'inet', name: 'ipv4_tcp', map: 'mark', flags: ['interval'], elem: elements } },
-      { map: { family: 'inet', name: 'ipv6_tcp', map: 'mark', flags: ['interval'] } },
+      ...Object.entries(maps).map(([name, elem]) => ({ map: { family: 'inet', name, map: 'mark', elem } })),
       ...chains.map((name) => ({ chain: { name, type: 'filter', hook: name, prio: -150, policy: 'accept' } })),
       ...chains.flatMap((chain) =>
-        ['ipv4_tcp', 'ipv4_udp', 'ipv4_sctp', 'ipv6_tcp', 'ipv6_udp', 'ipv6_sctp']
-          .slice(0, rules)
-          .map((map) => ({ rule: { chain, comment: `marks ${map} packets of virtual services`, expr: [] } })),
+        used.map((map) => ({ rule: { chain, comment: `marks ${map} packets of virtual services`, expr: [] } })),
       ),
     ],
   });
 }
 const element = (address: string, ports: unknown, mark: number): unknown => [{ concat: [address, ports] }, mark];
-const written = (marks: readonly PacketMark[]): MarkingTable => {
-  const elements = marks.map(({ address, from, to, mark }) =>
-    element(address, from === to ? from : { range: [from, to] }, mark),
-  );
-  return parseMarkingTable(listing(elements));
-};
+const WEB = element(web.address, 80, web.mark);
+const PASSIVE = element('2001:db8::80', { range: [passive.from, passive.to] }, passive.mark);
+const withPorts = (...elements: unknown[]): MarkingTable => parseMarkingTable(listing({ ipv4_tcp_ports: elements }));
 
 describe(planPacketMarks.name, () => {
   it('plans nothing when the marks are as desired, in any order and notation', () => {
-    expect(planPacketMarks([web, passive], written([{ ...passive, address: '2001:db8::80' }, web]))).toEqual([]);
+    const observed = parseMarkingTable(listing({ ipv4_tcp_ports: [WEB], ipv6_tcp: [PASSIVE] }));
+    expect(planPacketMarks([passive, web], observed)).toEqual([]);
     expect(planPacketMarks([], null)).toEqual([]);
   });
 
   it.each([
     ['no table', null],
-    ['an entry too few', written([])],
-    ['an entry too many', written([web, passive])],
-    ['another mark', written([{ ...web, mark: 7 }])],
-    ['rules that are gone', parseMarkingTable(listing([element(web.address, 80, web.mark)], 0))],
-    ['an entry of release 0.2', parseMarkingTable(listing([[{ concat: [web.address, 'tcp', 80] }, web.mark]]))],
-    ['an entry of a kind that is never written', parseMarkingTable(listing([[{ concat: ['192.0.2.80'] }, 1]]))],
+    ['an entry too few', withPorts()],
+    ['an entry too many', withPorts(WEB, element(web.address, 81, web.mark))],
+    ['another mark', withPorts(element(web.address, 80, 7))],
+    ['rules that are gone', parseMarkingTable(listing({ ipv4_tcp_ports: [WEB] }, []))],
+    ['an entry of release 0.2', withPorts([{ concat: [web.address, 'tcp', 80] }, web.mark])],
+    ['the table of release 0.4', parseMarkingTable(listing({ ipv4_tcp: [WEB] }, MAPS_OF_RELEASE_04))],
+    ['an entry of a kind that is never written', withPorts([{ concat: ['192.0.2.80'] }, 1])],
   ])('writes the whole table when there is %s', (_what, observed) => {
     expect(planPacketMarks([web], observed)).toMatchObject([{ kind: 'write-marks', marks: [web] }]);
   });
 
   it('removes the table when nothing is marked any more', () => {
-    expect(planPacketMarks([], written([web])).map(describeMarkingStep)).toEqual([
+    expect(planPacketMarks([], withPorts(WEB)).map(describeMarkingStep)).toEqual([
       'remove the nftables table inet directorate: no service needs marked packets',
     ]);
   });

@@ -34,39 +34,51 @@ const FAMILIES = [
   { family: 'ipv6', field: 'ip6' },
 ] as const;
 /**
- * Each protocol has its own map. If the protocol is part of the key, Debian 12's nft adds a byte swap to the rule, which
- * Linux 7.3 refuses.
+ * Each protocol has its own maps. If the protocol is part of the key, Debian 12's nft adds a byte swap to the rule, which
+ * Linux 7.3 refuses. Single ports are kept apart from ranges, because the kernel can hash them, while the time to search
+ * a map of ranges grows with its size.
  */
 const MAPS = FAMILIES.flatMap(({ family, field }) =>
-  (['tcp', 'udp', 'sctp'] as const).map((protocol) => ({ name: `${family}_${protocol}`, family, field, protocol })),
+  (['tcp', 'udp', 'sctp'] as const).flatMap((protocol) => [
+    { name: `${family}_${protocol}_ports`, family, field, protocol, hasRanges: false },
+    { name: `${family}_${protocol}`, family, field, protocol, hasRanges: true },
+  ]),
 );
+type FilledMap = (typeof MAPS)[number] & { readonly marks: readonly PacketMark[] };
 
+/** Leaves out the empty maps, because every packet would have to be looked up in them. */
+function fillMaps(all: readonly PacketMark[]): FilledMap[] {
+  return MAPS.flatMap((map) => {
+    const marks = all.filter(
+      ({ address, protocol, from, to }) =>
+        protocol === map.protocol && (from !== to) === map.hasRanges && familyOf(address) === map.family,
+    );
+    return marks.length === 0 ? [] : { ...map, marks };
+  });
+}
+
+const listHooks = (maps: readonly FilledMap[]): readonly string[] => (maps.length === 0 ? [] : HOOKS);
 const commentOf = (mapName: string): string => `marks ${mapName} packets of virtual services`;
 const chainText = (hook: string, type: string, priority: number, policy: string, rules: readonly string[]): string =>
   `${hook} ${type} ${priority} ${policy}: ${rules.join(', ')}`;
-const MARKING_CHAINS = HOOKS.map((hook) =>
-  chainText(
-    hook,
-    'filter',
-    MANGLE,
-    'accept',
-    MAPS.map(({ name }) => commentOf(name)),
-  ),
-);
 
 /** Rules are compared by their comments, so the comment of a guard's rule changes with its contents. */
 const guardComment = (rule: string): string =>
   `loop guard ${createHash('sha256').update(rule).digest('hex').slice(0, 16)}`;
 
 /** The chains of an unmodified table. */
-export const listMarkingChains = (guard: readonly GuardChain[] = []): string[] => [
-  ...MARKING_CHAINS,
-  ...guard.map(({ name, base, rules }) =>
-    base === undefined
-      ? chainText(name, '', 0, '', rules.map(guardComment))
-      : chainText(base.hook, 'filter', base.priority, 'accept', rules.map(guardComment)),
-  ),
-];
+export function listMarkingChains(marks: readonly PacketMark[], guard: readonly GuardChain[] = []): string[] {
+  const maps = fillMaps(marks);
+  const comments = maps.map(({ name }) => commentOf(name));
+  return [
+    ...listHooks(maps).map((hook) => chainText(hook, 'filter', MANGLE, 'accept', comments)),
+    ...guard.map(({ name, base, rules }) =>
+      base === undefined
+        ? chainText(name, '', 0, '', rules.map(guardComment))
+        : chainText(base.hook, 'filter', base.priority, 'accept', rules.map(guardComment)),
+    ),
+  ];
+}
 
 function renderGuardChain({ name, base, rules }: GuardChain): string {
   const head =
@@ -91,10 +103,10 @@ export function planPacketMarks(
   }
   const write = (reason: string): MarkingStep[] => [{ kind: 'write-marks', marks: desired, guard, reason }];
   if (observed === null) return write('the packet marking rules are missing');
-  if (!isSameSet(listMarkingChains(guard), observed.chains))
-    return write('the packet marking rules differ from the configuration');
-  if (isSameSet(desired.map(textOf), observed.marks.map(textOf))) return [];
-  return write('the set of packets to mark has changed');
+  if (!isSameSet(desired.map(textOf), observed.marks.map(textOf)))
+    return write('the set of packets to mark has changed');
+  if (isSameSet(listMarkingChains(desired, guard), observed.chains)) return [];
+  return write('the packet marking rules differ from the configuration');
 }
 
 function isSameSet(wanted: readonly string[], present: readonly string[]): boolean {
@@ -115,18 +127,19 @@ export function renderMarkingStep(step: MarkingStep): string {
   // `delete` fails if the table is missing, while `add` accepts an existing table, so add it first.
   const away = `add table inet ${MARKING_TABLE}\ndelete table inet ${MARKING_TABLE}\n`;
   if (step.kind === 'remove-marks') return away;
-  const maps = MAPS.map(({ name, family, field, protocol }) => {
-    const own = step.marks
-      .filter((one) => familyOf(one.address) === family && one.protocol === protocol)
-      .map(renderElement);
-    const elements = own.length === 0 ? '' : `    elements = { ${own.join(', ')} }\n`;
-    return `  map ${name} {\n    typeof ${field} daddr . th dport : meta mark\n    flags interval\n${elements}  }\n`;
+  const filled = fillMaps(step.marks);
+  const maps = filled.map(({ name, field, hasRanges, marks }) => {
+    const flags = hasRanges ? '    flags interval\n' : '';
+    const elements = `    elements = { ${marks.map(renderElement).join(', ')} }\n`;
+    return `  map ${name} {\n    typeof ${field} daddr . th dport : meta mark\n${flags}${elements}  }\n`;
   });
-  const rules = MAPS.map(
-    ({ name, field, protocol }) =>
-      `    meta l4proto ${protocol} meta mark 0 meta mark set ${field} daddr . th dport map @${name} comment "${commentOf(name)}"\n`,
-  ).join('');
-  const chains = HOOKS.map(
+  const rules = filled
+    .map(
+      ({ name, field, protocol }) =>
+        `    meta l4proto ${protocol} meta mark 0 meta mark set ${field} daddr . th dport map @${name} comment "${commentOf(name)}"\n`,
+    )
+    .join('');
+  const chains = listHooks(filled).map(
     (hook) => `  chain ${hook} {\n    type filter hook ${hook} priority ${MANGLE}; policy accept;\n${rules}  }\n`,
   );
   chains.push(...(step.guard ?? []).map(renderGuardChain));

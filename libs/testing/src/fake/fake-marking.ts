@@ -10,7 +10,8 @@ export class FakeMarking implements MarkingPort {
   }
 
   apply(step: MarkingStep): Promise<void> {
-    this.table = step.kind === 'remove-marks' ? null : { chains: listMarkingChains(step.guard), marks: step.marks };
+    this.table =
+      step.kind === 'remove-marks' ? null : { chains: listMarkingChains(step.marks, step.guard), marks: step.marks };
     return Promise.resolve();
   }
 }
