@@ -104,6 +104,8 @@ function sendingChains({ directors, sent }: LoopGuard): GuardChain[] {
   return rules.length === 0 ? [] : [{ name: 'to_directors', base: { hook: 'postrouting', priority: -150 }, rules }];
 }
 
+const serveHere = (match: string): string => `${match} goto serve_here`;
+
 function receivingChains({ served, tunnelDevices }: LoopGuard): GuardChain[] {
   const services = ADDRESS_FAMILIES.flatMap((family) => [
     ...matchPorts(served, family),
@@ -121,22 +123,22 @@ function receivingChains({ served, tunnelDevices }: LoopGuard): GuardChain[] {
   return [
     { name: 'toggle_hiding', rules: TOGGLE_RULES },
     { name: 'serve_here', rules: services.map((match) => `${match} meta priority set ${HIDDEN} goto toggle_hiding`) },
-    ...hideFromIpvs('input', [...forwarded, ...ownClients.map((match) => `iif lo ${match}`)]),
+    ...hideFromIpvs('input', [
+      // Nearly every packet is a client's, which one rule can recognise. Neither tunnels nor `lo` are Ethernet devices.
+      ...ADDRESS_FAMILIES.map((family) => `${SYNTAX[family].ttl} > ${FORWARDED_TTL} meta iiftype ether accept`),
+      ...[...forwarded, ...ownClients.map((match) => `iif lo ${match}`)].map(serveHere),
+    ]),
     ...hideFromIpvs(
       'output',
-      ownClients.map((match) => `oif lo ${match}`),
+      ownClients.map((match) => serveHere(`oif lo ${match}`)),
     ),
   ];
 }
 
-function hideFromIpvs(hook: keyof typeof AROUND_IPVS, matches: readonly string[]): GuardChain[] {
+function hideFromIpvs(hook: keyof typeof AROUND_IPVS, rules: readonly string[]): GuardChain[] {
   const { before, after } = AROUND_IPVS[hook];
   return [
-    {
-      name: `${hook}_before_ipvs`,
-      base: { hook, priority: before },
-      rules: matches.map((match) => `${match} goto serve_here`),
-    },
+    { name: `${hook}_before_ipvs`, base: { hook, priority: before }, rules },
     {
       name: `${hook}_after_ipvs`,
       base: { hook, priority: after },
