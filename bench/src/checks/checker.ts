@@ -15,6 +15,7 @@ const watch = new HealthWatch({
   engine: (onChange) =>
     new CheckEngine({
       probe: (check, target) => probe(check, target, tools),
+      dialer: tools.dialer,
       monotonicMs: () => performance.now(),
       now: () => new Date(),
       random: Math.random,

@@ -105,6 +105,6 @@ const failoverBeside = (name: string, { peerName, maxRatio }: Rival): Bench => (
 });
 
 export const failoverBenches: readonly Bench[] = [
-  failoverBeside('failover', { peerName: 'keepalived', maxRatio: 0.6 }),
+  failoverBeside('failover', { peerName: 'keepalived', maxRatio: 0.4 }),
   failoverBeside('failover-ld', { peerName: 'ldirectord', maxRatio: 1 }),
 ];

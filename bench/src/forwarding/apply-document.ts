@@ -45,6 +45,7 @@ const director = composeDirector({
   log,
   random: Math.random,
   probe: (check, target) => probe(check, target, tools),
+  dialer: tools.dialer,
   device: () => 'eth0',
   ownAddresses,
   isNetworkReady: () => true,

@@ -10,6 +10,8 @@ export interface ProbeResult {
   readonly raw: string | null;
   /** The probe failed because the server refused its TCP connection, or did not answer the attempt to open one. */
   readonly isUnreachable?: boolean;
+  /** The server's host has also missed a series of pings. Such a result takes the server out, regardless of `fall`. */
+  readonly isHostSilent?: boolean;
   /** The probe failed because the server said that it is shutting down. */
   readonly isShuttingDown?: boolean;
   /** The probe failed because the server said that it serves only cached pages. */
@@ -38,6 +40,8 @@ export interface HealthStatus {
   readonly lastLatencyMs: number | null;
   /** The state is `down`, and the server refused the newest probe's TCP connection or did not answer it. */
   readonly isUnreachable: boolean;
+  /** The server's host has stopped answering pings since the last probe that passed. */
+  readonly isHostSilent: boolean;
   /** The server's last answer said that it is shutting down. It may have become unreachable since. */
   readonly isShuttingDown: boolean;
   /** The server said that it serves only cached pages, in its last answer or just before it began to pass again. */
@@ -62,6 +66,7 @@ export class HealthTracker {
   private consecutive = 0;
   private lastLatencyMs: number | null = null;
   private isUnreachable = false;
+  private isHostSilent = false;
   private isShuttingDown = false;
   private servesCachedPages = false;
   private lastOk: boolean | null = null;
@@ -89,6 +94,7 @@ export class HealthTracker {
       consecutive,
       lastLatencyMs,
       isUnreachable,
+      isHostSilent: this.isHostSilent,
       isShuttingDown: this.isShuttingDown,
       servesCachedPages: this.servesCachedPages,
     };
@@ -117,7 +123,8 @@ export class HealthTracker {
     }
     this.consecutive = result.ok === this.lastOk ? this.consecutive + 1 : 1;
     this.lastOk = result.ok;
-    const state = this.decide(result.ok, this.consecutive);
+    const isHostSilent = !result.ok && (result.isHostSilent === true || this.isHostSilent);
+    const state = isHostSilent ? 'down' : this.decide(result.ok, this.consecutive);
     const isUnreachable = state === 'down' && result.isUnreachable === true;
     const isShuttingDown = result.isShuttingDown === true || (this.isShuttingDown && result.isUnreachable === true);
     // A recovering server must keep its visitors until it counts as healthy, for which its other checks may need longer.
@@ -126,11 +133,13 @@ export class HealthTracker {
     const isChanged =
       state !== this.state ||
       isUnreachable !== this.isUnreachable ||
+      isHostSilent !== this.isHostSilent ||
       isShuttingDown !== this.isShuttingDown ||
       servesCachedPages !== this.servesCachedPages;
     if (state !== this.state) this.since = at;
     this.state = state;
     this.isUnreachable = isUnreachable;
+    this.isHostSilent = isHostSilent;
     this.isShuttingDown = isShuttingDown;
     this.servesCachedPages = servesCachedPages;
     if (result.ok) this.lastLatencyMs = result.latencyMs;

@@ -17,6 +17,8 @@ export interface ServerHealth {
   readonly checks: readonly ObservedCheck[];
   /** No check passes, and the server refuses the TCP connection of one of them or does not answer it. */
   readonly isUnreachable?: boolean;
+  /** The server is down, and its host has stopped answering pings. Its connections can no longer finish. */
+  readonly isHostSilent?: boolean;
   /** The server is down, and has said that it is shutting down. */
   readonly isShuttingDown?: boolean;
   /** The server is down, but can be reached, and has said that it still serves cached pages. */

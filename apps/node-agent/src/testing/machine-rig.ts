@@ -84,6 +84,8 @@ export class Rig {
   alive = new Set(['10.0.0.11', '10.0.0.12']);
   /** The failing servers that do not even accept a connection. */
   readonly unreachable = new Set<string>();
+  /** The hosts that do not answer pings. */
+  readonly silentHosts = new Set<string>();
   readonly shuttingDown = new Set<string>();
   /** The failing servers that say that they serve only cached pages. */
   readonly cachedOnly = new Set<string>();
@@ -131,6 +133,12 @@ export class Rig {
           isShuttingDown,
           servesCachedPages: !ok && !isUnreachable && this.cachedOnly.has(target.address),
         });
+      },
+      dialer: {
+        ping: ({ address }) =>
+          this.silentHosts.has(address)
+            ? Promise.reject(Object.assign(new Error('no answer in time'), { code: 'ETIMEDOUT' }))
+            : Promise.resolve(1),
       },
       random: () => 0.5,
       device: () => 'eth0',

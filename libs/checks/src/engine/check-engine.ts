@@ -2,7 +2,8 @@ import { HealthTracker, type HealthStatus, type ProbeResult } from '../health-tr
 import { identityOf } from './check-identity.js';
 import type { CheckEngineOptions, CheckScheduling, CheckTask } from './check-task.js';
 import { DueHeap } from './due-heap.js';
-import { askAgainMs } from './second-opinion.js';
+import { HostSilence, SHORTEST_SILENCE_MS } from './host-silence.js';
+import { askAgainMs, lastChanceMs } from './second-opinion.js';
 
 /** The minimum pause between two probes, even when the timeout is longer than the interval. */
 const PAUSE_MS = 20;
@@ -31,6 +32,8 @@ interface Watch {
   /** `asked` is the number of probes since the last successful probe. `lastMs` is when the latest probe started. */
   asked: number;
   lastMs: number;
+  /** When a probe last passed. */
+  passedMs: number;
   /** The duration of the last probe that passed. */
   usualMs: number;
   /** When the probe runs next. A heap entry with another time is stale. */
@@ -45,10 +48,13 @@ export class CheckEngine implements CheckScheduling {
   private readonly users = new Map<string, User>();
   private readonly watches = new Map<string, Watch>();
   private readonly due = new DueHeap<Watch>();
+  private readonly hosts: HostSilence | null;
   private timer: NodeJS.Timeout | null = null;
   private timerMs = Infinity;
 
-  constructor(private readonly options: CheckEngineOptions) {}
+  constructor(private readonly options: CheckEngineOptions) {
+    this.hosts = options.dialer === undefined ? null : new HostSilence(options.dialer, options.monotonicMs);
+  }
 
   sync(tasks: readonly CheckTask[]): string[] {
     const nowMs = this.options.monotonicMs();
@@ -66,6 +72,7 @@ export class CheckEngine implements CheckScheduling {
       this.users.delete(key);
       this.leave(user);
     }
+    this.hosts?.keepOnly(new Set(tasks.flatMap((task) => hostOf(task) ?? [])));
     this.arm();
     return newKeys;
   }
@@ -164,6 +171,7 @@ export class CheckEngine implements CheckScheduling {
     watch.asked += 1;
     watch.lastMs = startedMs;
     this.plan(watch, startedMs);
+    if (this.awaitsOnlyTimeouts(watch, startedMs)) void this.askHost(watch, startedMs);
     const result = await this.probe(watch.task);
     const place = watch.pending.indexOf(startedMs);
     // Ignore a failure if a later probe has already passed.
@@ -173,10 +181,35 @@ export class CheckEngine implements CheckScheduling {
       watch.pending.splice(0, place + 1);
       watch.asked = watch.pending.length;
       watch.usualMs = nowMs - startedMs;
+      watch.passedMs = nowMs;
+      const host = hostOf(watch.task);
+      if (host !== null) this.hosts?.noteHealthy(host);
     } else watch.pending.splice(place, 1);
     for (const user of [...watch.users]) this.recordResult(user, result, nowMs);
+    if (!result.ok && mayHaveDied(watch)) void this.askHost(watch, nowMs);
     this.plan(watch, nowMs);
     this.arm();
+  }
+
+  /** Whether enough probes have been sent to take the server out, and at least the last two are unanswered. */
+  private awaitsOnlyTimeouts(watch: Watch, nowMs: number): boolean {
+    const isLongEnough = lastChanceMs(watch.task.check.timeoutMs) >= SHORTEST_SILENCE_MS;
+    return watch.pending.length > 1 && isLongEnough && watch.asked === this.fallOf(watch, nowMs);
+  }
+
+  /**
+   * Pings the server's host until the last probe is due, and records a failure if the host stays silent. The server thus
+   * rides out nearly as long a network outage as with its probes alone.
+   */
+  private async askHost(watch: Watch, begunMs: number): Promise<void> {
+    const host = hostOf(watch.task);
+    if (host === null || this.hosts === null) return;
+    const durationMs = Math.max(SHORTEST_SILENCE_MS, lastChanceMs(watch.task.check.timeoutMs));
+    const isSilent = await this.hosts.isSilent(host, durationMs);
+    if (!isSilent || !this.isWanted(watch) || watch.passedMs >= begunMs) return;
+    const reason = `no answer from ${host}, not even to pings`;
+    const result = { ok: false, reason, latencyMs: durationMs, raw: null, isUnreachable: true, isHostSilent: true };
+    for (const user of [...watch.users]) this.recordResult(user, result, this.options.monotonicMs());
   }
 
   /**
@@ -231,6 +264,15 @@ export class CheckEngine implements CheckScheduling {
   }
 }
 
+/** The address of the server's host. Null for the checks that do not use the network themselves. */
+const hostOf = ({ check, target }: CheckTask): string | null =>
+  check.kind === 'program' || check.kind === 'file' ? null : (target.machineAddress ?? target.address);
+
+/** Whether the server is down and unreachable, but it is not known yet whether its whole host is. */
+const mayHaveDied = ({ users }: Watch): boolean =>
+  users.values().every(({ tracker }) => !tracker.isUp) &&
+  users.values().some(({ tracker: { status } }) => status.isUnreachable && !status.isHostSilent);
+
 const newWatch = (identity: string, task: CheckTask): Watch => ({
   identity,
   task,
@@ -238,6 +280,7 @@ const newWatch = (identity: string, task: CheckTask): Watch => ({
   pending: [],
   asked: 0,
   lastMs: 0,
+  passedMs: -Infinity,
   usualMs: 0,
   dueMs: Infinity,
 });

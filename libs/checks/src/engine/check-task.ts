@@ -1,6 +1,7 @@
 import type { HealthCheckSpec, ServiceHealth } from '#libs/contracts';
 import type { HealthStatus, ProbeResult } from '../health-tracker.js';
 import type { ProbeTarget } from '../probes/probe-target.js';
+import type { Dialer } from '../probes/wire/dialer.js';
 
 /** One check of one real server. Tasks with identical checks share one probe. */
 export interface CheckTask {
@@ -14,12 +15,14 @@ export interface CheckTask {
 
 export interface CheckEngineOptions {
   readonly probe: (check: HealthCheckSpec, target: ProbeTarget) => Promise<ProbeResult>;
+  /** With this, a server whose whole host has stopped answering is down before its probes time out. */
+  readonly dialer?: Pick<Dialer, 'ping'>;
   /** A monotonic clock in milliseconds. */
   readonly monotonicMs: () => number;
   readonly now: () => Date;
   /** 0 ≤ number < 1. */
   readonly random: () => number;
-  /** Called when the state of a task changes, or whether its server is unreachable or shutting down. */
+  /** Called when the state of a task changes, or whether its server is unreachable, silent or shutting down. */
   readonly onChange: (change: CheckChange) => void;
 }
 

@@ -26,6 +26,9 @@ export interface Doubt {
   readonly usualMs: number;
 }
 
+/** How long the last probe follows the probes that are enough to take a server out. */
+export const lastChanceMs = (timeoutMs: number): number => timeoutMs / 2;
+
 /**
  * Returns when to probe a suspect server again before its interval is over, or null for no early retry. Once enough
  * probes are running to take the server out, one more probe is sent half a timeout later. A server that answers this
@@ -39,7 +42,7 @@ export function askAgainMs(
   const isEnough = asked >= fall;
   if (asked > fall || (isEnough && !isPending)) return null;
   const share = isPending ? AFTER_SILENCE : AFTER_FAILURE;
-  const gapMs = isEnough ? timeoutMs / 2 : Math.min(intervalMs, Math.max(SHORTEST_MS, intervalMs * share));
+  const gapMs = isEnough ? lastChanceMs(timeoutMs) : Math.min(intervalMs, Math.max(SHORTEST_MS, intervalMs * share));
   const waitMs = isPending ? Math.max(gapMs, usualMs * PATIENCE) : gapMs;
   return isPending && waitMs >= timeoutMs ? null : lastMs + waitMs;
 }

@@ -1,4 +1,4 @@
-import { CheckEngine, type ProbeResult, type ProbeTarget } from '#libs/checks';
+import { CheckEngine, type Dialer, type ProbeResult, type ProbeTarget } from '#libs/checks';
 import type { DirectorVirtualService, HealthCheckSpec } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
 import type { Host } from '#libs/host';
@@ -57,6 +57,7 @@ export interface DirectorContext {
   readonly log: Log;
   readonly random: () => number;
   readonly probe: (check: HealthCheckSpec, target: ProbeTarget) => Promise<ProbeResult>;
+  readonly dialer: Pick<Dialer, 'ping'>;
   /** Returns the network device on the cluster's segment. */
   readonly device: () => string;
   readonly ownAddresses: () => readonly OwnAddress[];
@@ -91,6 +92,7 @@ export function composeDirector(context: DirectorContext): Director {
     engine: (onChange) =>
       new CheckEngine({
         probe: context.probe,
+        dialer: context.dialer,
         monotonicMs: () => clock.monotonicMs(),
         now: () => clock.now(),
         random,

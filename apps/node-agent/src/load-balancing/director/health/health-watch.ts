@@ -52,6 +52,7 @@ const NOT_PROBED: HealthStatus = {
   consecutive: 0,
   lastLatencyMs: null,
   isUnreachable: false,
+  isHostSilent: false,
   isShuttingDown: false,
   servesCachedPages: false,
 };
@@ -161,7 +162,8 @@ export class HealthWatch {
     // Another check may find that visitors cannot reach the cached pages, for example through the virtual IP.
     const isCutOff = isShuttingDown || statuses.some((one) => one.isUnreachable);
     const servesCachedPages = !isCutOff && statuses.some((one) => one.servesCachedPages);
-    return { ...down, isUnreachable, isShuttingDown, servesCachedPages };
+    const isHostSilent = statuses.every(({ state }) => state === 'down') && statuses.some((one) => one.isHostSilent);
+    return { ...down, isUnreachable, isHostSilent, isShuttingDown, servesCachedPages };
   }
 
   private combineChecksOf({ tasks, server }: Watched, wording: 'reason' | 'lastingReason'): ServerHealth {
