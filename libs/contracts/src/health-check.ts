@@ -268,7 +268,8 @@ export const serviceHealth = z.strictObject({
   combine: z.enum(['all', 'any']).default('all'),
   /**
    * `quiesce` sets weight 0 and keeps existing connections. `remove` deletes the server from the table. `auto` uses
-   * `remove` for UDP, whose flows stay with a dead server as long as packets arrive, and `quiesce` otherwise.
+   * `remove` for UDP, whose flows stay with a dead server as long as packets arrive, and for a host that has stopped
+   * answering pings. Otherwise it uses `quiesce`.
    */
   onFailure: z.enum(['auto', 'quiesce', 'remove']).default('auto'),
   /** The state before any results. With `first-result`, the first result sets it regardless of rise and fall. */

@@ -76,13 +76,13 @@ const byAdmin = (weight: number | null, isRemovedByAdmin: boolean, link: Link): 
 function outWeight({ service, expiresQuiescentTemplates }: PoolInput, { health, present }: Member): 0 | null {
   if (health.state === 'unknown' && present !== undefined) return 0;
   const holdsClients = service.config.persistence !== null && !expiresQuiescentTemplates;
-  return isRemovedOnFailure(service) || holdsClients ? null : 0;
+  return isRemovedOnFailure(service, health) || holdsClients ? null : 0;
 }
 
-function isRemovedOnFailure(service: PoolInput['service']): boolean {
-  const { health } = service;
-  if (health.onFailure === 'auto') return protocolsOf(service).join() === 'udp';
-  return health.onFailure === 'remove';
+function isRemovedOnFailure(service: PoolInput['service'], { isHostSilent }: Member['health']): boolean {
+  const { onFailure } = service.health;
+  if (onFailure === 'auto') return isHostSilent === true || protocolsOf(service).join() === 'udp';
+  return onFailure === 'remove';
 }
 
 function poolLink({ state, reason }: PoolStateDecision, { isHealthy }: Member): Link {

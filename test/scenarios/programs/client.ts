@@ -6,6 +6,7 @@
  *        node client.js names <address> <port> <connections> [<parallel>]   counts the answers of each server
  *        node client.js steady <address> <port> <connections> <gapMs>       times consecutive connections
  *        node client.js hold <address> <port> <connections> <gapMs>         keeps connections open and asks for their server
+ *        node client.js idle <address> <port> <connections>                 asks once, and then waits without sending
  *        node client.js stream <address> <port> <sourcePort> <gapMs>        datagrams from one source port, each answered by a name
  *        node client.js calls <address> <port> <calls> <messages>           SIP calls, each message from another source port
  * `--from=<address>` as the last word chooses the client's own address. hold and stream end with the process.
@@ -159,6 +160,21 @@ async function hold(): Promise<boolean> {
   return false;
 }
 
+/** Like `hold`, but sends nothing after its first question, as a client does that waits for a reply. */
+async function idle(): Promise<boolean> {
+  const idleOne = (connection: number): Promise<unknown> => {
+    const socket = connect({ host: address, port, ...source });
+    const report = (name: string | null, error: string | null): void =>
+      print({ at: Date.now(), connection, name, error });
+    socket.write('WHO\n');
+    socket.on('data', (chunk: Buffer) => report(chunk.toString('latin1').trim(), null));
+    socket.on('error', (cause) => report(null, cause.message));
+    return new Promise((resolve) => socket.on('close', resolve));
+  };
+  await Promise.all(Array.from({ length: Number(countText) }, (_, connection) => idleOne(connection)));
+  return false;
+}
+
 /** Sends datagrams from one source port forever, so that their kernel entry never expires. */
 async function stream(): Promise<boolean> {
   const socket = createSocket(isIPv6(address) ? 'udp6' : 'udp4');
@@ -204,7 +220,7 @@ async function calls(): Promise<boolean> {
   return holders.every((seen) => !seen.includes(''));
 }
 
-const modes: Record<string, () => Promise<boolean>> = { echo, datagram, names, steady, hold, stream, calls };
+const modes: Record<string, () => Promise<boolean>> = { echo, datagram, names, steady, hold, idle, stream, calls };
 const run = modes[mode];
 if (run === undefined) throw new Error(`no such mode: ${mode}`);
 process.exitCode = (await run()) ? 0 : 1;

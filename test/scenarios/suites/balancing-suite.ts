@@ -5,6 +5,7 @@ import { addressConflict } from '../load-balancing/address-conflict.js';
 import { adopt } from '../load-balancing/adopt.js';
 import { bonding } from '../nodes/network/bonding.js';
 import { checks } from '../load-balancing/checks/checks.js';
+import { deadHost } from '../load-balancing/dead-host.js';
 import { dns } from '../dns/dns.js';
 import { drain } from '../load-balancing/drain.js';
 import { drift } from '../load-balancing/drift.js';
@@ -64,6 +65,7 @@ export const balancing: Suite<ScenarioCluster> = {
     drift,
     addressConflict,
     { ...bonding, covers: ['apps/node-agent/src/network', 'apps/manager/src/fleet/observations'] },
+    { ...deadHost, covers: [...BALANCING, ...HEALTH_CHECKS] },
     { ...nodeDown, covers: [...BALANCING, ...HEALTH_CHECKS] },
     { ...visitors, covers: [...BALANCING, ...CONTROL_PLANE] },
     { ...upgrade, covers: [...CONTROL_PLANE, 'apps/node-agent/src/load-balancing/director', 'test/releases'] },

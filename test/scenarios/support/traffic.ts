@@ -118,15 +118,35 @@ export class HeldConnections {
   readonly broken: HeldLine[] = [];
   #process: LabProcess | null = null;
 
-  static async open(
+  static open(
     cluster: ScenarioCluster,
     address: string,
     port: number,
     connections: number,
     from?: string,
   ): Promise<HeldConnections> {
-    const held = new HeldConnections();
     const argv = clientArgv(cluster, from, 'hold', address, String(port), String(connections), '300');
+    return HeldConnections.#start(cluster, argv, address, connections);
+  }
+
+  /** Opens connections that send nothing after their first question, so that only a reset can break them. */
+  static openIdle(
+    cluster: ScenarioCluster,
+    address: string,
+    port: number,
+    connections: number,
+  ): Promise<HeldConnections> {
+    const argv = clientArgv(cluster, undefined, 'idle', address, String(port), String(connections));
+    return HeldConnections.#start(cluster, argv, address, connections);
+  }
+
+  static async #start(
+    cluster: ScenarioCluster,
+    argv: readonly string[],
+    address: string,
+    connections: number,
+  ): Promise<HeldConnections> {
+    const held = new HeldConnections();
     held.#process = await cluster.client.spawn(argv, { onLine: (text, stream) => held.#take(text, stream) });
     await eventually(`${connections} connections to ${address}`, PATIENCE_MS, () =>
       Promise.resolve(held.#holders.size + held.broken.length === connections),

@@ -1,4 +1,5 @@
 import { DomainError } from '#libs/errors';
+import type { IpvsConnection } from '#libs/ipvs';
 import {
   announcementFrames,
   parseAddresses,
@@ -14,6 +15,7 @@ import {
 import { z } from 'zod';
 import type { CommandRunner } from '../command/command-runner.js';
 import { type Libc, loadLibc } from '../sockets/libc.js';
+import { sendTickles } from '../sockets/tickle.js';
 import { Announcer } from './announcer.js';
 import { ChosenSender, type FrameSender } from './frame-sender.js';
 import { hasKernelIpv6, readSetting, readSettings, writeSetting } from './kernel-settings.js';
@@ -137,6 +139,10 @@ export class LinuxNetwork implements NetworkPort {
       expectedExitCodes: [0, 1],
     });
     return /\[([0-9A-Fa-f:]{17})\]/.exec(stdout)?.[1]?.toLowerCase() ?? null;
+  }
+
+  async tickle(connections: readonly IpvsConnection[]): Promise<void> {
+    await sendTickles(loadLibc(), connections);
   }
 
   async routeTo(address: string): Promise<RouteAnswer | null> {

@@ -1,4 +1,5 @@
 import type { PathProbe } from '#libs/contracts';
+import type { IpvsConnection } from '#libs/ipvs';
 import type { DeviceAddress, MachineNetwork, NetworkStep } from '#libs/net';
 
 /** How a packet would leave the host. */
@@ -42,6 +43,11 @@ export interface NetworkPort {
    * ARP probe (RFC 5227) or duplicate address detection (RFC 4862).
    */
   probeNeighbour(address: string, device: string): Promise<string | null>;
+  /**
+   * Makes the clients of these TCP connections send a packet, which is answered with a reset if their server is gone.
+   * Skips the connections to virtual IPs that this host does not have.
+   */
+  tickle(connections: readonly IpvsConnection[]): Promise<void>;
   routeTo(address: string): Promise<RouteAnswer | null>;
   /** True when a packet of `bytes` (IP header included) passes without fragments to the address. */
   passesUnfragmented(address: string, bytes: number): Promise<boolean>;

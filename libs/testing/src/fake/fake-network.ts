@@ -10,6 +10,7 @@ import {
   type PolicyRule,
 } from '#libs/net';
 import type { NetworkPort, RouteAnswer } from '#libs/host';
+import type { IpvsConnection } from '#libs/ipvs';
 import type { FakeModules } from './fake-modules.js';
 import { FakeSettings } from './fake-settings.js';
 
@@ -43,6 +44,7 @@ export class FakeNetwork implements NetworkPort {
   /** The MAC that answers for each address on the segment. */
   readonly neighbours = new Map<string, string>();
   readonly announced: string[] = [];
+  readonly tickled: IpvsConnection[] = [];
   readonly history: string[] = [];
 
   constructor(private readonly modules: FakeModules) {
@@ -76,6 +78,11 @@ export class FakeNetwork implements NetworkPort {
 
   probeNeighbour(address: string): Promise<string | null> {
     return Promise.resolve(this.neighbours.get(address) ?? null);
+  }
+
+  tickle(connections: readonly IpvsConnection[]): Promise<void> {
+    this.tickled.push(...connections);
+    return Promise.resolve();
   }
 
   routeTo(): Promise<RouteAnswer | null> {

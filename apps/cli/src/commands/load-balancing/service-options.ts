@@ -46,7 +46,7 @@ export function asServiceSettings(command: Command): Command {
     .addOption(
       new Option(
         '--on-failure <action>',
-        'quiesce: set weight 0; remove: delete from the IPVS table; auto: choose by protocol',
+        'quiesce: set weight 0; remove: delete from the IPVS table; auto: remove for UDP and dead hosts',
       ).choices(['auto', 'quiesce', 'remove']),
     )
     .option(

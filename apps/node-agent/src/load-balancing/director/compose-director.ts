@@ -22,6 +22,7 @@ import {
   settingsConflictEvent,
   unknownSettingsEvent,
 } from './director-events.js';
+import { ConnectionResets } from './table/connection-resets.js';
 import { IpvsTablePart } from './table/ipvs-table.part.js';
 import { Director } from './director.js';
 import { DrainLoop } from './drains/drain-loop.js';
@@ -164,6 +165,7 @@ export function composeDirector(context: DirectorContext): Director {
   });
   const table: IpvsTablePart = new IpvsTablePart({
     localDelivery,
+    resets: new ConnectionResets({ ipvs: host.ipvs, network: host.network, clock, log }),
     ipvs: host.ipvs,
     ownership,
     pools,

@@ -147,6 +147,35 @@ describe('the director', () => {
     });
   });
 
+  it.each([
+    ['auto', { '10.0.0.11': 1 }, [40_012]],
+    ['quiesce', { '10.0.0.11': 1, '10.0.0.12': 0 }, []],
+  ])('handles the connections of a dead host as the setting %s says', async (onFailure, weights, tickledPorts) => {
+    host.ipvs.entriesOfConnections = [11, 12].map((last) => ({
+      protocol: 'tcp',
+      clientAddress: '192.0.2.1',
+      clientPort: 40_000 + last,
+      virtualAddress: '10.0.0.100',
+      virtualPort: 80,
+      realServerAddress: `10.0.0.${last}`,
+      realServerPort: 80,
+      state: 'ESTABLISHED',
+      expiresSeconds: 900,
+    }));
+    await apply(directing([checked([tcp], { onFailure })]));
+    const readHealth = () => rig.director.health(web.id, web.realServers[1]?.id ?? '');
+    await expect.poll(() => readHealth()?.state).toBe('up');
+    rig.alive.delete('10.0.0.12');
+    rig.unreachable.add('10.0.0.12');
+    await expect.poll(() => rig.weights()).toEqual({ '10.0.0.11': 1, '10.0.0.12': 0 });
+    rig.silentHosts.add('10.0.0.12');
+    await expect.poll(() => readHealth()?.isHostSilent).toBe(true);
+    await expect.poll(() => rig.weights()).toEqual(weights);
+    await expect
+      .poll(() => [...new Set(host.network.tickled.map(({ clientPort }) => clientPort))])
+      .toEqual(tickledPorts);
+  });
+
   it('does not claim ownership of a service that it failed to create', async () => {
     refuse(81);
     await apply(directing([web, other]));

@@ -61,7 +61,7 @@ export const rareSettings = {
     combinations: { all: 'All must pass', any: 'One must pass' },
     onFailure: { label: 'A failed server' },
     failures: {
-      auto: 'Is removed for UDP, and otherwise gets weight 0',
+      auto: 'Is removed for UDP or if its host is dead, and otherwise gets weight 0',
       quiesce: 'Gets weight 0, and keeps its connections',
       remove: 'Is removed from the IPVS table',
     },

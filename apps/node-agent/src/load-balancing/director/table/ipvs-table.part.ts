@@ -7,6 +7,7 @@ import type { KernelAbilities, PoolDecision } from '#libs/pool';
 import type { Failure, MachinePart, PartResult } from '../../../machine-state/part.js';
 import type { Clock } from '../../../shared/clock.js';
 import { Mutex } from '../../../shared/mutex.js';
+import type { ConnectionResets, LeavingServer } from './connection-resets.js';
 import type { KernelView } from './kernel-view.js';
 import type { LocalDelivery } from './local-delivery.js';
 import type { Ownership } from './ownership.js';
@@ -23,6 +24,7 @@ export interface IpvsTablePartOptions {
   readonly pools: PoolController;
   readonly marks: PathMarks;
   readonly localDelivery: Pick<LocalDelivery, 'ownServers'>;
+  readonly resets: ConnectionResets;
   readonly quarantine: ServiceQuarantine;
   readonly view: KernelView;
   readonly clock: Clock;
@@ -214,6 +216,7 @@ export class IpvsTablePart implements MachinePart {
     const local = this.options.localAddresses();
     const isLocal = (address: string): boolean => local.has(address);
     const steps: IpvsStep[] = [];
+    const leaving: LeavingServer[] = [];
     let isUnexpected = false;
     for (const id of serviceIds) {
       const service = this.services.get(id);
@@ -221,15 +224,28 @@ export class IpvsTablePart implements MachinePart {
       const wanted = this.decide(service);
       if (quarantine.holds(service.key) || this.conflicts.has(formatKey(service.key))) continue;
       const present = view.service(service.key);
-      if (present === undefined || !ownership.has(service.key)) isUnexpected = true;
-      else steps.push(...planTable([wanted], [present], { owns: () => true, isLocal }));
+      if (present === undefined || !ownership.has(service.key)) {
+        isUnexpected = true;
+        continue;
+      }
+      for (const step of planTable([wanted], [present], { owns: () => true, isLocal })) {
+        steps.push(step);
+        if (step.kind === 'delete-server') leaving.push({ service, address: step.server.address });
+      }
     }
-    const refused = await this.writer.apply(steps).catch((error: unknown) => {
+    const refused = await this.applyAndReset(steps, leaving).catch((error: unknown) => {
       this.requestFullPass();
       throw error;
     });
     this.discardCounters(steps);
     if (isUnexpected || refused.length > 0) this.requestFullPass();
+  }
+
+  /** Changes the weights first, so that no new connection waits for the listing of the deleted servers' connections. */
+  private async applyAndReset(steps: readonly IpvsStep[], leaving: readonly LeavingServer[]): Promise<RefusedStep[]> {
+    const refused = await this.writer.apply(steps.filter(({ kind }) => kind !== 'delete-server'));
+    const deletions = steps.filter(({ kind }) => kind === 'delete-server');
+    return [...refused, ...(await this.options.resets.resetAround(leaving, () => this.writer.apply(deletions)))];
   }
 
   /**
