@@ -22,6 +22,7 @@ function listing(maps: Readonly<Record<string, readonly unknown[]>>, used = Obje
       { table: { family: 'inet', name: 'directorate', handle: 1 } },
       ...Object.entries(maps).map(([name, elem]) => ({ map: { family: 'inet', name, map: 'mark', elem } })),
       ...chains.map((name) => ({ chain: { name, type: 'filter', hook: name, prio: -150, policy: 'accept' } })),
+      { rule: { chain: 'output', comment: 'skips open connections', expr: [] } },
       ...chains.flatMap((chain) =>
         used.map((map) => ({ rule: { chain, comment: `marks ${map} packets of virtual services`, expr: [] } })),
       ),
@@ -67,49 +68,25 @@ describe(renderMarkingStep.name, () => {
       "add table inet directorate
       delete table inet directorate
       table inet directorate {
-        map ipv4_tcp {
+        map ipv4_tcp_ports {
           typeof ip daddr . th dport : meta mark
-          flags interval
           elements = { 192.0.2.80 . 80 : 1140916224 }
-        }
-        map ipv4_udp {
-          typeof ip daddr . th dport : meta mark
-          flags interval
-        }
-        map ipv4_sctp {
-          typeof ip daddr . th dport : meta mark
-          flags interval
         }
         map ipv6_tcp {
           typeof ip6 daddr . th dport : meta mark
           flags interval
           elements = { 2001:db8::80 . 50000-50100 : 1140916225 }
         }
-        map ipv6_udp {
-          typeof ip6 daddr . th dport : meta mark
-          flags interval
-        }
-        map ipv6_sctp {
-          typeof ip6 daddr . th dport : meta mark
-          flags interval
-        }
         chain prerouting {
           type filter hook prerouting priority -150; policy accept;
-          meta l4proto tcp meta mark 0 meta mark set ip daddr . th dport map @ipv4_tcp comment "marks ipv4_tcp packets of virtual services"
-          meta l4proto udp meta mark 0 meta mark set ip daddr . th dport map @ipv4_udp comment "marks ipv4_udp packets of virtual services"
-          meta l4proto sctp meta mark 0 meta mark set ip daddr . th dport map @ipv4_sctp comment "marks ipv4_sctp packets of virtual services"
+          meta l4proto tcp meta mark 0 meta mark set ip daddr . th dport map @ipv4_tcp_ports comment "marks ipv4_tcp_ports packets of virtual services"
           meta l4proto tcp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_tcp comment "marks ipv6_tcp packets of virtual services"
-          meta l4proto udp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_udp comment "marks ipv6_udp packets of virtual services"
-          meta l4proto sctp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_sctp comment "marks ipv6_sctp packets of virtual services"
         }
         chain output {
           type filter hook output priority -150; policy accept;
-          meta l4proto tcp meta mark 0 meta mark set ip daddr . th dport map @ipv4_tcp comment "marks ipv4_tcp packets of virtual services"
-          meta l4proto udp meta mark 0 meta mark set ip daddr . th dport map @ipv4_udp comment "marks ipv4_udp packets of virtual services"
-          meta l4proto sctp meta mark 0 meta mark set ip daddr . th dport map @ipv4_sctp comment "marks ipv4_sctp packets of virtual services"
+          tcp flags & (syn | ack) != syn accept comment "skips open connections"
+          meta l4proto tcp meta mark 0 meta mark set ip daddr . th dport map @ipv4_tcp_ports comment "marks ipv4_tcp_ports packets of virtual services"
           meta l4proto tcp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_tcp comment "marks ipv6_tcp packets of virtual services"
-          meta l4proto udp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_udp comment "marks ipv6_udp packets of virtual services"
-          meta l4proto sctp meta mark 0 meta mark set ip6 daddr . th dport map @ipv6_sctp comment "marks ipv6_sctp packets of virtual services"
         }
       }
       "

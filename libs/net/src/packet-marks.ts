@@ -28,7 +28,6 @@ export type MarkingStep =
 export const MARKING_TABLE = 'directorate';
 /** NF_IP_PRI_MANGLE runs before IPVS in LOCAL_IN, and in LOCAL_OUT for clients on the director itself. */
 const MANGLE = -150;
-const HOOKS = ['prerouting', 'output'] as const;
 const FAMILIES = [
   { family: 'ipv4', field: 'ip' },
   { family: 'ipv6', field: 'ip6' },
@@ -57,8 +56,29 @@ function fillMaps(all: readonly PacketMark[]): FilledMap[] {
   });
 }
 
-const listHooks = (maps: readonly FilledMap[]): readonly string[] => (maps.length === 0 ? [] : HOOKS);
-const commentOf = (mapName: string): string => `marks ${mapName} packets of virtual services`;
+interface MarkingChain {
+  readonly hook: string;
+  readonly rules: readonly { readonly text: string; readonly comment: string }[];
+}
+
+/**
+ * Every packet that IPVS forwards passes the output hook too. Only the node's own clients need a mark there, and only to
+ * open a connection, because IPVS finds their later packets in its connection table.
+ */
+const SKIP_OPEN_CONNECTIONS = { text: 'tcp flags & (syn | ack) != syn accept', comment: 'skips open connections' };
+
+function buildMarkingChains(maps: readonly FilledMap[]): MarkingChain[] {
+  if (maps.length === 0) return [];
+  const rules = maps.map(({ name, field, protocol }) => ({
+    text: `meta l4proto ${protocol} meta mark 0 meta mark set ${field} daddr . th dport map @${name}`,
+    comment: `marks ${name} packets of virtual services`,
+  }));
+  return [
+    { hook: 'prerouting', rules },
+    { hook: 'output', rules: [SKIP_OPEN_CONNECTIONS, ...rules] },
+  ];
+}
+
 const chainText = (hook: string, type: string, priority: number, policy: string, rules: readonly string[]): string =>
   `${hook} ${type} ${priority} ${policy}: ${rules.join(', ')}`;
 
@@ -68,10 +88,16 @@ const guardComment = (rule: string): string =>
 
 /** The chains of an unmodified table. */
 export function listMarkingChains(marks: readonly PacketMark[], guard: readonly GuardChain[] = []): string[] {
-  const maps = fillMaps(marks);
-  const comments = maps.map(({ name }) => commentOf(name));
   return [
-    ...listHooks(maps).map((hook) => chainText(hook, 'filter', MANGLE, 'accept', comments)),
+    ...buildMarkingChains(fillMaps(marks)).map(({ hook, rules }) =>
+      chainText(
+        hook,
+        'filter',
+        MANGLE,
+        'accept',
+        rules.map(({ comment }) => comment),
+      ),
+    ),
     ...guard.map(({ name, base, rules }) =>
       base === undefined
         ? chainText(name, '', 0, '', rules.map(guardComment))
@@ -133,15 +159,10 @@ export function renderMarkingStep(step: MarkingStep): string {
     const elements = `    elements = { ${marks.map(renderElement).join(', ')} }\n`;
     return `  map ${name} {\n    typeof ${field} daddr . th dport : meta mark\n${flags}${elements}  }\n`;
   });
-  const rules = filled
-    .map(
-      ({ name, field, protocol }) =>
-        `    meta l4proto ${protocol} meta mark 0 meta mark set ${field} daddr . th dport map @${name} comment "${commentOf(name)}"\n`,
-    )
-    .join('');
-  const chains = listHooks(filled).map(
-    (hook) => `  chain ${hook} {\n    type filter hook ${hook} priority ${MANGLE}; policy accept;\n${rules}  }\n`,
-  );
+  const chains = buildMarkingChains(filled).map(({ hook, rules }) => {
+    const lines = rules.map(({ text, comment }) => `    ${text} comment "${comment}"\n`).join('');
+    return `  chain ${hook} {\n    type filter hook ${hook} priority ${MANGLE}; policy accept;\n${lines}  }\n`;
+  });
   chains.push(...(step.guard ?? []).map(renderGuardChain));
   return `${away}table inet ${MARKING_TABLE} {\n${maps.join('')}${chains.join('')}}\n`;
 }
