@@ -237,6 +237,8 @@ describe('redundancy in the panel', () => {
     await card().getByRole('link', { name: 'node-2' }).waitFor();
     await open('Failover history');
     await page.getByRole('row', { name: /node-1 → node-2 Handover admin \d+ 120 ms/ }).waitFor();
+    await page.getByText('120 ms', { exact: true }).first().click();
+    await page.getByRole('listitem').filter({ hasText: 'Stop on the former holder: ' }).first().waitFor();
     await expectFit(page, 'redundancy-switches');
   });
 

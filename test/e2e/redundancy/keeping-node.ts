@@ -80,6 +80,8 @@ export class KeepingNode {
   aloneBy: LoneGround | undefined;
   resources: MachineResources | undefined;
   isSilent = false;
+  /** What clients still wait for after this node has taken a role, or null. */
+  clientWait: string | null = null;
   /** Addresses that other hosts on the node's segment have, with their MACs. */
   readonly strangers = new Map<string, string>();
   /** The results that the node returns for other commands, by command type. */
@@ -104,7 +106,8 @@ export class KeepingNode {
       this.carried = addresses;
       return done();
     };
-    const driver = { standBy: ask, serve: ask, activate: done, deactivate: done, forget: done };
+    const findClientWait = (): Promise<string | null> => Promise.resolve(this.clientWait);
+    const driver = { standBy: ask, serve: ask, activate: done, findClientWait, deactivate: done, forget: done };
     this.elector = new RoleElector({
       machineId: machine.id,
       store,

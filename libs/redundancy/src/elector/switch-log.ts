@@ -42,7 +42,8 @@ export class SwitchLog {
     const { epoch, win, beganMs: wonMs } = heldTerm.won;
     const { fromMachineId, cause, isAfterStop } = win;
     const move = { epoch, fromMachineId, cause, isAfterStop, aloneBy, at: this.options.clock.now().toISOString() };
-    const pausedMs = this.findPauseBegin(role, fromMachineId);
+    heldTerm.steps.finish(heldTerm.steps.list().length === 0 ? 'Start the services' : 'Open the addresses');
+    const pausedMs = this.findPauseBegin(role, fromMachineId, heldTerm.steps.finishedMs);
     const firstSteps: SwitchStep[] =
       pausedMs === null ? [] : [{ title: nameFirstStep(win), ms: Math.max(0, Math.round(wonMs - pausedMs)) }];
     const describe = (): RoleSwitch => ({
@@ -50,7 +51,6 @@ export class SwitchLog {
       gapMs: pausedMs === null ? null : Math.round(heldTerm.steps.finishedMs - pausedMs),
       steps: [...firstSteps, ...heldTerm.steps.list()],
     });
-    heldTerm.steps.finish(heldTerm.steps.list().length === 0 ? 'Start the services' : 'Open the addresses');
     const isMeasured = this.options.drivers[role.kind]?.findClientWait === undefined;
     const first = isMeasured ? describe() : { ...describe(), isMeasuring: true };
     this.switches = [first, ...this.switches].slice(0, SWITCHES_KEPT);
@@ -61,9 +61,9 @@ export class SwitchLog {
   }
 
   /** Returns the monotonic time at which the former holder stopped serving, or null if that is unknown. */
-  private findPauseBegin(role: WriterRole, fromMachineId: string | null): number | null {
+  private findPauseBegin(role: WriterRole, fromMachineId: string | null, nowMs: number): number | null {
     const addressGapMs = this.options.gapMs?.(role, fromMachineId) ?? -Infinity;
-    const beganMs = Math.min(this.failedAtMs ?? Infinity, this.nowMs() - addressGapMs);
+    const beganMs = Math.min(this.failedAtMs ?? Infinity, nowMs - addressGapMs);
     this.failedAtMs = null;
     return beganMs === Infinity ? null : beganMs;
   }
