@@ -40,7 +40,7 @@ export interface HealthStatus {
   readonly lastLatencyMs: number | null;
   /** The state is `down`, and the server refused the newest probe's TCP connection or did not answer it. */
   readonly isUnreachable: boolean;
-  /** The server's host has stopped answering pings since the last probe that passed. */
+  /** The server's host has been found silent twice, seconds apart, since the last probe that passed. */
   readonly isHostSilent: boolean;
   /** The server's last answer said that it is shutting down. It may have become unreachable since. */
   readonly isShuttingDown: boolean;
@@ -53,6 +53,9 @@ const NOT_PROBED: Readonly<Record<InitialState, string>> = {
   up: 'not probed yet, assumed up until then',
   down: 'not probed yet, assumed down until then',
 };
+
+/** A dead host loses its connections. One that pauses briefly, as in a live migration, only gets no new ones. */
+const DEAD_AFTER_MS = 2000;
 
 /**
  * Turns probe results into a state that does not flap: `fall` consecutive failures to go down, `rise` passes to come
@@ -67,6 +70,8 @@ export class HealthTracker {
   private lastLatencyMs: number | null = null;
   private isUnreachable = false;
   private isHostSilent = false;
+  /** When the host was first found silent since the last probe that passed. */
+  private silentSinceMs: number | null = null;
   private isShuttingDown = false;
   private servesCachedPages = false;
   private lastOk: boolean | null = null;
@@ -123,8 +128,11 @@ export class HealthTracker {
     }
     this.consecutive = result.ok === this.lastOk ? this.consecutive + 1 : 1;
     this.lastOk = result.ok;
-    const isHostSilent = !result.ok && (result.isHostSilent === true || this.isHostSilent);
-    const state = isHostSilent ? 'down' : this.decide(result.ok, this.consecutive);
+    if (result.ok) this.silentSinceMs = null;
+    else if (result.isHostSilent === true) this.silentSinceMs ??= at.getTime();
+    const isLongSilent = result.isHostSilent === true && at.getTime() - (this.silentSinceMs ?? 0) >= DEAD_AFTER_MS;
+    const isHostSilent = isLongSilent || (this.isHostSilent && !result.ok);
+    const state = this.silentSinceMs !== null ? 'down' : this.decide(result.ok, this.consecutive);
     const isUnreachable = state === 'down' && result.isUnreachable === true;
     const isShuttingDown = result.isShuttingDown === true || (this.isShuttingDown && result.isUnreachable === true);
     // A recovering server must keep its visitors until it counts as healthy, for which its other checks may need longer.

@@ -33,8 +33,8 @@ const KEEPING: ServiceInput = {
   health: { ...HEALTH, onFailure: 'quiesce' },
 };
 const CONNECTIONS = 4;
-/** From the death to the last reset. The checks need up to 1.9 s of it. */
-const RESET_LIMIT_MS = 4000;
+/** From the death to the last reset. The checks need up to 1.9 s to find the host silent, and 3 s to confirm it. */
+const RESET_LIMIT_MS = 7000;
 
 /** Runs `work` while the node drops the incoming packets that match. */
 async function whileDropping(cluster: ScenarioCluster, match: string, work: () => Promise<void>): Promise<void> {
@@ -145,6 +145,6 @@ async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
 
 export const deadHost: Scenario = {
   name: 'dead-host',
-  about: 'the clients that wait for a dead host are reset at once, and those of a busy host are not',
+  about: 'the clients that wait for a dead host are reset, and those of a busy host are not',
   run,
 };

@@ -25,10 +25,11 @@ const CHECK = {
   jitterPercent: 0,
 } as const;
 
-/** Whether the server has left the table, so that the kernel sends it no new connections and ends the old ones. */
-const isRemoved = (table: string, address: string): boolean =>
-  table.includes(`-t ${ADDRESS}:${RESPONDER_PORT} `) &&
-  !table.includes(`-t ${ADDRESS}:${RESPONDER_PORT} -r ${address}:`);
+/** Whether the server has weight 0 in the table, so that the kernel sends it no new connections. */
+const isQuiescent = (table: string, address: string): boolean =>
+  new RegExp(`-t ${ADDRESS.replaceAll('.', '\\.')}:\\d+ -r ${address.replaceAll('.', '\\.')}:\\d+ -g -w 0\\b`).test(
+    table,
+  );
 
 async function run(cluster: ScenarioCluster, measure: Measure): Promise<void> {
   const servers = [NODE_A, NODE_B, NODE_C].map((member) => ({ member }));
@@ -70,18 +71,18 @@ async function proveLeaving(
   const diedAt = Date.now();
   await node.exec(['ip', 'link', 'set', 'eth0', 'down']);
   const outAfter = await cluster.untilTable('the dead node to leave rotation', 15_000, (table) =>
-    isRemoved(table, NODE_C.ipv4),
+    isQuiescent(table, NODE_C.ipv4),
   );
   const visits = await visiting;
   const failed = visits.filter(({ ok }) => !ok);
   const lastFailureAt = Math.max(0, ...failed.map(({ at }) => at - diedAt));
-  measure(`node dead (link cut): removed after ${outAfter} ms with interval 1 s, fall 2, timeout 0.8 s`);
+  measure(`node dead (link cut): weight 0 after ${outAfter} ms with interval 1 s, fall 2, timeout 0.8 s`);
   measure(`${failed.length} of ${visits.length} visits failed, the last begun ${lastFailureAt} ms after death`);
   // Allow more time under emulation, where programs start about twenty times slower. The checks themselves take the
   // same time everywhere.
   const reactionMs = cluster.lab.kernel === 'guest-tcg' ? 3000 : 1000;
   const limit = CHECK.intervalMs * CHECK.fall + CHECK.timeoutMs + reactionMs;
-  expectInTime('the dead node to be removed', outAfter, limit);
+  expectInTime('the dead node to get weight 0', outAfter, limit);
 
   const rest = await countNames(cluster, ADDRESS, RESPONDER_PORT, 30);
   expect(rest.counts[NODE_C.name] === undefined, `after it left: ${JSON.stringify(rest)}`);

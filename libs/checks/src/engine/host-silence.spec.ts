@@ -72,13 +72,20 @@ describe('a dead host', () => {
   it('is down before its probes time out', async () => {
     const trial = { network: outage(2500), seconds: 8 };
     expect(await listRemovals(trial, false)).toEqual([`${FIRST} down 4250`]);
-    expect(await listRemovals(trial)).toEqual([`${FIRST} silent 3750`]);
+    expect(await listRemovals(trial)).toEqual([`${FIRST} down 3750`, expect.stringContaining('silent')]);
+  });
+
+  it('is not confused with one that pauses for over two seconds, and would lose its connections', async () => {
+    for (let fromMs = 2000; fromMs < 3000; fromMs += 100) {
+      const removals = await listRemovals({ network: outage(fromMs, fromMs + 2700), seconds: 9 });
+      expect(removals).toEqual([expect.stringContaining('down')]);
+    }
   });
 
   it('is found silent even if its server was down before', async () => {
     const network: Network = (packet, address, nowMs) =>
       outage(packet === 'probe' ? 2500 : 6000)(packet, address, nowMs);
-    expect(await listRemovals({ network, seconds: 9 })).toEqual([
+    expect(await listRemovals({ network, seconds: 12 })).toEqual([
       `${FIRST} down 4250`,
       expect.stringContaining('silent'),
     ]);

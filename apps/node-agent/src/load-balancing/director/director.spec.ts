@@ -169,7 +169,7 @@ describe('the director', () => {
     rig.unreachable.add('10.0.0.12');
     await expect.poll(() => rig.weights()).toEqual({ '10.0.0.11': 1, '10.0.0.12': 0 });
     rig.silentHosts.add('10.0.0.12');
-    await expect.poll(() => readHealth()?.isHostSilent).toBe(true);
+    await expect.poll(() => readHealth()?.isHostSilent, { timeout: 20_000 }).toBe(true);
     await expect.poll(() => rig.weights()).toEqual(weights);
     await expect
       .poll(() => [...new Set(host.network.tickled.map(({ clientPort }) => clientPort))])
