@@ -259,10 +259,17 @@ describe('writer roles', () => {
   it('are drilled with a handover and return, even when the manager changes during the drill', async () => {
     const id = await order('drill');
     await manager.stop();
-    [regular.isStuck, standby.isStuck] = [false, false];
+    [regular.isStuck, standby.isStuck, standby.clientWait] = [false, false, 'Warm up'];
     await cluster.startNextManager();
     ({ manager, admin } = cluster);
+    await until('the first half', async () => (await role()).holder?.name === 'node-2');
+    // The role returns only when its clients have been served.
+    await sleep(3000);
+    expect(await role()).toMatchObject({ holder: { name: 'node-2' }, state: 'active' });
+    standby.clientWait = null;
     const { state, steps } = await endOf(id);
+    expect((await role()).lastDrill?.gapMs).toBeGreaterThan(3000);
+    expect(await redundancy('history mail --steps')).toMatch(/mail +\d{4,} +Warm up/);
     expect([state, steps.at(-1)?.detail]).toEqual([
       'succeeded',
       expect.stringMatching(/^node-1 holds the role .* 120 ms/),
