@@ -43,6 +43,8 @@ export class Testbed {
   readonly director: LabMachine;
   /** The host and the director can both read and write this directory. */
   readonly sharedDir: string;
+  /** With masquerading, two connections from one port to different virtual IPs look the same to the real server. */
+  private nextClientPort = 1024;
 
   private constructor(
     private readonly lab: Lab,
@@ -91,7 +93,9 @@ export class Testbed {
 
   async measure(visits: Visits): Promise<Work> {
     const before = await this.readCounters();
-    await mustRun(this.lab.machine('client'), [...this.program('traffic'), 'visit'], { stdin: JSON.stringify(visits) });
+    const argv = [...this.program('traffic'), 'visit', String(this.nextClientPort)];
+    this.nextClientPort += visits.endpoints.length;
+    await mustRun(this.lab.machine('client'), argv, { stdin: JSON.stringify(visits) });
     const after = await this.readCounters();
     return { instructions: after.instructions - before.instructions, packets: after.packets - before.packets };
   }

@@ -2,7 +2,7 @@
  * The client and the real server of the benchmark. The client fails unless every connection gets its whole reply.
  *
  * usage: node traffic.js serve <port>…
- *        node traffic.js visit            reads a `Visits` as JSON from standard input
+ *        node traffic.js visit <port>     connects from consecutive ports, and reads a `Visits` as JSON from standard input
  */
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
@@ -29,8 +29,8 @@ function answer(socket: Socket): void {
   });
 }
 
-async function visit({ address, port }: Endpoint, request: Buffer): Promise<void> {
-  const socket = connect({ host: address, port, timeout: TIMEOUT_MS });
+async function visit({ address, port }: Endpoint, localPort: number, request: Buffer): Promise<void> {
+  const socket = connect({ host: address, port, localPort, timeout: TIMEOUT_MS });
   socket.on('timeout', () => socket.destroy(new Error(`${address} port ${port} does not answer`)));
   socket.write(request);
   await once(socket.resume(), 'close');
@@ -45,9 +45,9 @@ if (mode === 'serve') {
   const { endpoints, parallel, requestBytes } = (await json(process.stdin)) as Visits;
   const request = Buffer.alloc(requestBytes);
   request.writeUInt32BE(requestBytes);
-  const remaining = endpoints.values();
+  const remaining = endpoints.entries();
   const visitRemaining = async (): Promise<void> => {
-    for (const endpoint of remaining) await visit(endpoint, request);
+    for (const [index, endpoint] of remaining) await visit(endpoint, Number(ports[0]) + index, request);
   };
   await Promise.all(Array.from({ length: parallel }, visitRemaining));
 }
