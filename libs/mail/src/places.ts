@@ -21,8 +21,14 @@ export const RSPAMD_DIRECTORIES = ['dkim', 'domains', 'logins', 'routing', 'sett
 /** The parts of Postfix's queue that hold messages. They are links into a store, while its sockets stay on the node. */
 export const QUEUE_DIRECTORIES = ['active', 'bounce', 'corrupt', 'defer', 'deferred', 'flush', 'hold', 'incoming', 'maildrop', 'saved', 'trace'] as const; // prettier-ignore
 
+/**
+ * Below Postfix's configuration, the one for checking the queue before Postfix starts. It names no log file: with
+ * Postfix's log server stopped, postsuper would open the file after giving up root, and fail at its first message.
+ */
+export const POSTSUPER_DIRECTORY = 'postsuper';
+
 type PathName =
-  | 'postfix' | 'spool' | 'postfixData' | 'postfixLog' | 'postfixCheck' | 'postfixPid'
+  | 'postfix' | 'postsuper' | 'spool' | 'postfixData' | 'postfixLog' | 'postfixCheck' | 'postfixPid'
   | 'dovecot' | 'dovecotConfig' | 'dovecotRun' | 'dovecotLog' | 'dovecotPid' | 'blockList' | 'sieve'
   | 'rspamd' | 'rspamdData' | 'rspamdLog' | 'recipientCounts'
   | 'sockets' | 'authSocket' | 'lmtpSocket' | 'siteSockets' | 'quotaSocket' | 'milterSocket' | 'certificate' | 'logs'; // prettier-ignore
@@ -30,6 +36,7 @@ export type MailPaths = Readonly<Record<PathName, string>>;
 
 export const mailPathsOf = ({ run, data }: MailPlaces): MailPaths => ({
   postfix: `${run}/postfix`,
+  postsuper: `${run}/postfix/${POSTSUPER_DIRECTORY}`,
   spool: `${data}/spool`,
   postfixData: `${data}/postfix`,
   postfixLog: `${data}/log/postfix.log`,

@@ -11,7 +11,7 @@ import { domainOf } from './addresses.js';
 import { listClientCertificates } from './client-names.js';
 import { MX_TAG, toUnforwardedAddress } from './forwards.js';
 import { indexSenders, listListenAddresses, type MailPlan } from './mail-plan.js';
-import { BOUNCE_DAEMON_NAME, type MailPaths } from './places.js';
+import { BOUNCE_DAEMON_NAME, type MailPaths, POSTSUPER_DIRECTORY } from './places.js';
 import { renderPostfixPatterns } from './postfix-patterns.js';
 
 /** The most addresses that one recipient may lead to through chains of forwarders. */
@@ -20,6 +20,7 @@ const EXPANSION_MAX = 50;
 /** Renders the files of Postfix's configuration directory, by name. */
 export const renderPostfixFiles = (plan: MailPlan, paths: MailPaths): Record<string, string> => ({
   'main.cf': renderMain(plan, paths),
+  [`${POSTSUPER_DIRECTORY}/main.cf`]: renderQueueSettings(plan, paths),
   'master.cf': renderMaster(plan, paths),
   domains: renderTable([
     ...plan.domains
@@ -104,24 +105,29 @@ tls_required_enable = no
 smtp_sasl_tls_verified_security_options = noanonymous`;
 }
 
-function renderMain({ service: { hostName, address, relay } }: MailPlan, paths: MailPaths): string {
-  const directory = paths.postfix;
-  return `# Written by directorate-agent; what is changed here is overwritten.
+const renderQueueSettings = ({ service }: MailPlan, paths: MailPaths): string =>
+  `# Written by directorate-agent; what is changed here is overwritten.
 compatibility_level = 3.6
 queue_directory = ${paths.spool}
 data_directory = ${paths.postfixData}
 mail_owner = ${MAIL_QUEUE_OWNER}
+enable_long_queue_ids = yes
+myhostname = ${service.hostName}
+inet_protocols = ipv4
+`;
+
+function renderMain(plan: MailPlan, paths: MailPaths): string {
+  const { address, relay } = plan.service;
+  const directory = paths.postfix;
+  return `${renderQueueSettings(plan, paths)}
 maillog_file = ${paths.postfixLog}
 maillog_file_prefixes = ${paths.logs}
-enable_long_queue_ids = yes
-myhostname = ${hostName}
 smtpd_banner = $myhostname ESMTP
 message_size_limit = ${MESSAGE_MAX_MEGABYTES * 2 ** 20}
 notify_classes =
 # Dovecot 2.3 does not accept such mail, so it would be bounced.
 smtputf8_enable = no
 
-inet_protocols = ipv4
 # master.cf has the address to listen on, so that Postfix's tools also work on a node without it.
 inet_interfaces = loopback-only
 proxy_interfaces = ${address}

@@ -30,6 +30,7 @@ export async function prepareMailDirectories(places: MailPlaces, host: MailHost,
   const directories: (readonly [path: string, mode: number, uid?: number, gid?: number])[] = [
     [places.run, 0o755],
     [paths.postfix, 0o755],
+    [paths.postsuper, 0o755],
     [paths.dovecot, 0o755],
     [paths.sieve, 0o711],
     [paths.sockets, 0o750, 0, readers.postfix],

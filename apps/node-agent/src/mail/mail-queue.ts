@@ -53,7 +53,8 @@ export class MailQueue {
     if (former !== home) await moveMessages(uid, former, home).catch(() => undefined);
     for (const part of QUEUE_DIRECTORIES)
       await replaceLink(`${mailPathsOf(this.places).spool}/${part}`, `${home}/${part}`);
-    await this.runner.run({ program: 'postsuper', args: this.configuration, timeoutMs: STORE_MS });
+    const args = ['-c', mailPathsOf(this.places).postsuper];
+    await this.runner.run({ program: 'postsuper', args, timeoutMs: STORE_MS });
   }
 
   /** Lists the first messages, and counts as many as it can in the time. */

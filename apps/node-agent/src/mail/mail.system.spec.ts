@@ -211,16 +211,16 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
   });
 
   it('also answers at its former address, until that is given up', async () => {
-    const receiveAtFormer = async () => {
-      await rig.serve();
-      return receive('ada@shop.example', 'outdated', '-s', ADDRESSES.node);
-    };
+    const receiveAtFormer = () => receive('ada@shop.example', 'outdated', '-s', ADDRESSES.node);
     await rig.apply({ ...section, formerAddress: ADDRESSES.node }, [shop, blog]);
+    expect(await rig.serve()).toBeNull();
     await expect.poll(receiveAtFormer, SOON).toMatch(ACCEPTED);
     await expectIn('ada@shop.example', 'outdated');
     expect(await curl(`imaps://${ADDRESSES.node}/`, 'ada@shop.example')).toContain('INBOX');
     await rig.apply(section, [shop, blog]);
-    await expect.poll(receiveAtFormer, SOON).toMatch(/Connection refused/);
+    expect(await rig.serve()).toBeNull();
+    await expect.poll(() => receive('ada@shop.example', 'current'), SOON).toMatch(ACCEPTED);
+    expect(await receiveAtFormer()).toMatch(/Connection refused/);
     await expectIn('ada@shop.example', 'outdated');
   });
 
@@ -538,6 +538,20 @@ client.login('eve@blog.example', '${PASSWORD}'); open('${mark}', 'w'); client.re
     // Dovecot waits two minutes for the lock of another host, and the client gives up after one.
     expect(await curl('imaps://HOST/INBOX', 'ada@shop.example', '-X', 'SEARCH 1')).toContain('* SEARCH 1');
     await expectIn('ada@shop.example', 'after the lock');
+  });
+
+  it('starts although the last holder has left a message half-written', async () => {
+    await rig.remove();
+    // Postfix names a message by the time and its process until the message has its queue ID.
+    const halfWritten = `${rig.places.stores}/main/directorate-mail/incoming/833928.1052`;
+    await writeFile(halfWritten, '', { mode: 0o600 });
+    await chown(halfWritten, QUEUE_UID, QUEUE_UID);
+    await awaitStandby();
+    await rig.activate();
+    await rig.serve();
+    expect(await receive('ada@shop.example', 'after half a message')).toMatch(ACCEPTED);
+    await expectIn('ada@shop.example', 'after half a message');
+    await rm(halfWritten, { force: true });
   });
 
   it('keeps the servers running through a restart of the agent', async () => {

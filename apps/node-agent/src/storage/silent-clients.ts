@@ -9,7 +9,7 @@ const INTERVAL_MS = 3000;
 export interface SilentClientsOptions {
   readonly storeServer: Pick<StoreServerPort, 'closeSilentConnections'>;
   readonly isServing: () => boolean;
-  /** Tells the next holder of a replicated store which clients there are, and which of them are silent. */
+  /** Records for the next holder of a replicated store which clients there are, and which of them are silent. */
   readonly noteClients: () => Promise<void>;
   readonly clock: Clock;
   readonly log: Log;
