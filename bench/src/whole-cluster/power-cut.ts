@@ -1,6 +1,5 @@
-import { DEFAULT_TOLERANCE_SECONDS } from '../../../test/whole-cluster/cluster/light-cluster.js';
-import { readFigure, type Victim } from '../../../test/whole-cluster/trials/figures.js';
-import { CLIENT_GROUPS } from '../../../test/whole-cluster/trials/power-cut-times.js';
+import { DEFAULT_TOLERANCE_SECONDS } from '../../../test/whole-cluster/cluster/layout.js';
+import { CLIENT_GROUPS, readFigure, type Victim } from '../../../test/whole-cluster/trials/figures.js';
 import type { ClientKind } from '../../../test/whole-cluster/clients/attempt.js';
 import { againstBar, type Bench, type Comparison } from '../bench.js';
 import { runTrials } from './whole-cluster.js';

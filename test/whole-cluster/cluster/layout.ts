@@ -42,3 +42,6 @@ export const VRRP_ADVERT_MS = 1000;
 
 /** The release from which the trial `release-upgrade` starts. */
 export const FORMER_RELEASE = '0.4';
+
+/** The outage tolerance of a new cluster, which the light cluster keeps. */
+export const DEFAULT_TOLERANCE_SECONDS = 5;

@@ -16,7 +16,6 @@ import { addMailbox, addZone, balanceGateways, WAIT } from './setup.js';
 import { enablePageCache, obtainCertificate, publishSite } from './site.js';
 import { runSteps, type Steps } from './steps.js';
 
-export const DEFAULT_TOLERANCE_SECONDS = 5;
 export const LIGHT_CLIENTS: readonly ClientKind[] = ['page', 'cached', 'file', 'row', 'upload', 'dns', 'change'];
 
 const ROLES = 'director,storage,app-server,dns';

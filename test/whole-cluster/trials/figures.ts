@@ -5,6 +5,16 @@ import { CLUSTER_DIRECTORY } from '../cluster/cluster.js';
 
 const FIGURES_FILE = join(CLUSTER_DIRECTORY, 'figures.jsonl');
 
+/** The kinds of client that run together. A server with one slow CPU cannot serve ten requests a second of all kinds. */
+export const CLIENT_GROUPS: readonly (readonly ClientKind[])[] = [
+  ['page', 'dns'],
+  ['file'],
+  ['row'],
+  ['upload'],
+  ['sms'],
+  ['mail'],
+];
+
 /** The server that loses power: the one that holds all writer roles, or the other one. */
 export type Victim = 'holder' | 'standby';
 

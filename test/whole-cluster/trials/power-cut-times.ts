@@ -7,17 +7,8 @@ import { RECOVERY_MS, type WholeCluster } from '../cluster/cluster.js';
 import { FURTHER_STEPS } from '../cluster/light-cluster.js';
 import { runSteps } from '../cluster/steps.js';
 import type { Experiment, Trial } from './experiment.js';
-import { recordFigure, type Victim } from './figures.js';
+import { CLIENT_GROUPS, recordFigure, type Victim } from './figures.js';
 
-/** The kinds of client that run together. A server with one slow CPU cannot serve ten requests a second of all kinds. */
-export const CLIENT_GROUPS: readonly (readonly ClientKind[])[] = [
-  ['page', 'dns'],
-  ['file'],
-  ['row'],
-  ['upload'],
-  ['sms'],
-  ['mail'],
-];
 const REQUEST_EVERY_MS = 100;
 /** An SFTP login keeps such a server busy for most of a second. */
 const LOGIN_EVERY_MS = 1500;
