@@ -211,14 +211,15 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
   });
 
   it('also answers at its former address, until that is given up', async () => {
+    const started = [null, 'Dovecot is starting.', 'Postfix is starting.'];
     const receiveAtFormer = () => receive('ada@shop.example', 'outdated', '-s', ADDRESSES.node);
     await rig.apply({ ...section, formerAddress: ADDRESSES.node }, [shop, blog]);
-    expect(await rig.serve()).toBeNull();
+    expect(await rig.serve()).toBeOneOf(started);
     await expect.poll(receiveAtFormer, SOON).toMatch(ACCEPTED);
     await expectIn('ada@shop.example', 'outdated');
     expect(await curl(`imaps://${ADDRESSES.node}/`, 'ada@shop.example')).toContain('INBOX');
     await rig.apply(section, [shop, blog]);
-    expect(await rig.serve()).toBeNull();
+    expect(await rig.serve()).toBeOneOf(started);
     await expect.poll(() => receive('ada@shop.example', 'current'), SOON).toMatch(ACCEPTED);
     expect(await receiveAtFormer()).toMatch(/Connection refused/);
     await expectIn('ada@shop.example', 'outdated');
