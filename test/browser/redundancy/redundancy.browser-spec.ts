@@ -236,9 +236,9 @@ describe('redundancy in the panel', () => {
     await submit('Hand over');
     await card().getByRole('link', { name: 'node-2' }).waitFor();
     await open('Failover history');
-    await page.getByRole('row', { name: /node-1 → node-2 Handover admin \d+ 120 ms/ }).waitFor();
-    await page.getByText('120 ms', { exact: true }).first().click();
-    await page.getByRole('listitem').filter({ hasText: 'Stop on the former holder: ' }).first().waitFor();
+    const row = page.getByRole('row', { name: /node-1 → node-2 Handover admin \d+ 120 ms/ });
+    await row.getByText('120 ms', { exact: true }).click();
+    await row.getByRole('listitem').filter({ hasText: 'Stop on the former holder: ' }).waitFor();
     await expectFit(page, 'redundancy-switches');
   });
 

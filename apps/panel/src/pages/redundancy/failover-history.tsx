@@ -17,7 +17,7 @@ function Gap({ report: { gapMs, providerMs, steps } }: { readonly report: Schema
   const total = `${t.gapOf(gapMs)}${t.providerTimeOf(providerMs)}`;
   if (steps === undefined) return <>{total}</>;
   return (
-    <details>
+    <details aria-label={total}>
       <summary>{total}</summary>
       <ol className="steps">
         {steps.map(({ title, ms }) => (
