@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, statfsSync, writeFileSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import type { DatabaseServer, WriterRole } from '#libs/contracts';
 import { suspend } from '#libs/testing';
 import type { Term } from '#libs/redundancy';
@@ -100,8 +100,11 @@ async function expectNothingLost(): Promise<void> {
 
 async function withFullDisk(freeBytes: number, during: () => Promise<void>): Promise<void> {
   const resize = (bytes: number) => execFileSync('mount', ['-o', `remount,size=${bytes}`, diskOf(two)]);
-  const { blocks, bfree, bsize } = statfsSync(diskOf(two));
-  resize((blocks - bfree) * bsize + freeBytes);
+  // The kernel refuses a size below what is in use, and MariaDB may write between the two calls.
+  await vi.waitFor(() => {
+    const { blocks, bfree, bsize } = statfsSync(diskOf(two));
+    resize((blocks - bfree) * bsize + freeBytes);
+  }, 30_000);
   await during().finally(() => resize(DISK_BYTES));
 }
 
