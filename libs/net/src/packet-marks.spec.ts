@@ -47,7 +47,7 @@ describe(planPacketMarks.name, () => {
     ['an entry too many', withPorts(WEB, element(web.address, 81, web.mark))],
     ['another mark', withPorts(element(web.address, 80, 7))],
     ['rules that are gone', parseMarkingTable(listing({ ipv4_tcp_ports: [WEB] }, []))],
-    ['an entry of release 0.2', withPorts([{ concat: [web.address, 'tcp', 80] }, web.mark])],
+    ['an entry whose key has a part too many', withPorts([{ concat: [web.address, 'tcp', 80] }, web.mark])],
     ['the table of release 0.4', parseMarkingTable(listing({ ipv4_tcp: [WEB] }, MAPS_OF_RELEASE_04))],
     ['an entry of a kind that is never written', withPorts([{ concat: ['192.0.2.80'] }, 1])],
   ])('writes the whole table when there is %s', (_what, observed) => {

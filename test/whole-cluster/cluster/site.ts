@@ -38,7 +38,7 @@ catch (Exception $error) { echo $error->getMessage(); }`,
   'install.php': `<?php ${CONNECT} $db->query('CREATE TABLE IF NOT EXISTS entry (id serial, name text)'); echo 'done';`,
   'who.php': `<?php echo gethostname(), ' ', $_SERVER['REMOTE_ADDR'];`,
   'file.php': `<?php ${append('lines', "$_GET['key']")} echo 'done';`,
-  // A dead server keeps its locks until its NFS lease ends, so a file that both servers lock would time that lease.
+  // One file for each server: with a shared file, the survivor would wait until the dead server's lock expires.
   'own-file.php': `<?php ${append("lines-' . gethostname() . '", "$_GET['key']")} echo 'done';`,
   'row.php': `<?php ${CONNECT}
 // WordPress asks this before it writes. MariaDB needs a temporary file for it, so it is the first to fail on a full disk.

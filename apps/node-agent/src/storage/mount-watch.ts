@@ -47,7 +47,7 @@ export class MountWatch {
     this.reconnects.setAwaited([]);
   }
 
-  /** A check makes an idle NFS client notice a new server, which waits for that client before it opens any file. */
+  /** Checks the mounts now, so that an idle NFS client finds a new server. The server opens no file until then. */
   checkSoon(): void {
     void this.loop.wake();
   }

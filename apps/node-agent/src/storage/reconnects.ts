@@ -3,7 +3,7 @@ import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 
 const POLL_MS = 500;
-/** One attempt to connect does not do, because TCP repeats its first packet only once a second. */
+/** New connections are tried this often, because TCP repeats the first packet of one only after a second. */
 const ATTEMPT_EVERY_MS = 100;
 /** Leaves the kernel time to connect. */
 const REPEAT_MS = 5000;

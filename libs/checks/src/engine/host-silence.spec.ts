@@ -16,7 +16,7 @@ interface Trial {
 
 const FIRST = '10.0.0.0';
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
-/** A number from 0 to 1 that is the same in each run, so that both engines meet the same network. */
+/** A pseudo-random number from 0 to 1 for a seed, so that the compared engines see the same simulated network. */
 const draw = (...seed: unknown[]): number => createHash('md5').update(seed.join()).digest().readUInt32BE() / 2 ** 32;
 
 /** Lists when a server goes down, and when its host is found silent. */

@@ -25,7 +25,7 @@ export interface Layout {
   /** The networks that the overlay has, or will get. Null if the pair does not use it. */
   readonly overlay: OverlayNetworks | null;
   readonly storeDevice: string | null;
-  /** The network, such as that of a direct cable, over which the store is replicated. Null leaves that to the store. */
+  /** The network for the store's replication, such as that of a direct cable. If null, the store's default is used. */
   readonly replicationNetwork: string | null;
   readonly outageToleranceSeconds: number | null;
   readonly advertMilliseconds: number | null;

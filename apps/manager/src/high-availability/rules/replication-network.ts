@@ -34,7 +34,7 @@ function findStayingReplica(facts: Facts, { first, lost }: Layout): Replica | nu
   return replica?.copies.some(({ nodeId }) => nodeId === lost?.id) === true ? null : replica;
 }
 
-/** Whether the run gives the store a new replica. */
+/** Whether this run of the two-server setup gives the store a new replica. */
 export const addsReplica = (facts: Facts, layout: Layout): boolean =>
   listStores(facts, layout.first.id).length > 0 &&
   findStayingReplica(facts, layout) === null &&
