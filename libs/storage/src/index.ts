@@ -40,7 +40,7 @@ export {
   USE_ROOT,
   usedAt,
 } from './places.js';
-export { planStoreServer, type StoreServerAim, type StoreServerPlan } from './plan-store-server.js';
+export { planStoreServer, planStoreStart, type StoreServerAim, type StoreServerPlan } from './plan-store-server.js';
 export {
   describeMountStep,
   freshMount,

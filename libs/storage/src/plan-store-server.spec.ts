@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { KeptStore } from '#libs/contracts';
 import { describeStoreServerStep, type ObservedFileSystem, type ObservedStoreServer } from './store-server.js';
-import { planStoreServer } from './plan-store-server.js';
+import { planStoreServer, planStoreStart } from './plan-store-server.js';
 import { quotaOf } from './quotas.js';
 import { renderExports, SERVER_SETTINGS } from './server-files.js';
 
@@ -199,5 +199,26 @@ describe(planStoreServer.name, () => {
 
   it('exports again when the active export table has lost a client', () => {
     expect(stepsOf(serverWith({}, { exported: [] }))).toEqual(['write the exports and exportfs -ra']);
+  });
+});
+
+describe(planStoreStart.name, () => {
+  const idle = { hasRoot: false, isServing: false, settings: null, exports: null, exported: [] };
+
+  it('mounts and exports in one plan, and leaves directories and growth for later', () => {
+    const backing = { kind: 'ours', sizeBytes: 900 * MEBIBYTE, fileSystemBytes: 512 * MEBIBYTE } as const;
+    const steps = planStoreStart(device, serverWith({ backing, isMounted: false, folders: [] }, idle));
+    expect(steps.map(({ kind }) => kind)).toEqual([
+      'make-root',
+      'mount-file-system',
+      'write-settings',
+      'write-exports',
+      'serve',
+    ]);
+  });
+
+  it('refuses a replicated device without a file system', () => {
+    const empty = serverWith({ backing: { kind: 'empty', sizeBytes: MEBIBYTE }, isMounted: false }, idle);
+    expect(() => planStoreStart({ ...device, floatingAddress: '10.0.0.50' }, empty)).toThrow('lost its file system');
   });
 });

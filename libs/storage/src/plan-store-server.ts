@@ -54,7 +54,7 @@ export function planStoreServer(
   const wanted = new Set(desired.map(({ name }) => name));
   return {
     steps: [
-      ...(observed.hasRoot ? [] : [{ kind: 'make-root', reason: 'clients see all stores below one root' } as const]),
+      ...planRoot(observed),
       ...possible.flatMap((store) => planFileSystem(store, observed.fileSystems[store.name])),
       ...mounted.flatMap((store) => planDirectories(store, observed.fileSystems[store.name], today)),
       ...planServing(mounted, observed),
@@ -66,6 +66,21 @@ export function planStoreServer(
     refusals,
   };
 }
+
+/**
+ * Plans only what clients wait for when a node takes over a store: the mount and the export, in one list. Throws if the
+ * store is refused.
+ */
+export function planStoreStart(store: KeptStore, observed: ObservedStoreServer): StoreServerStep[] {
+  const found = observed.fileSystems[store.name];
+  const refusal = refusalOfMachine(observed) ?? refusalOf(store, found, undefined);
+  if (refusal !== null) throw new Error(refusal);
+  const mounting = planFileSystem(store, found).filter(({ kind }) => kind === 'mount-file-system');
+  return [...planRoot(observed), ...mounting, ...planServing([store], observed)];
+}
+
+const planRoot = ({ hasRoot }: ObservedStoreServer): StoreServerStep[] =>
+  hasRoot ? [] : [{ kind: 'make-root', reason: 'clients see all stores below one root' }];
 
 function refusalOfMachine({ missingPackages, foreignExports }: ObservedStoreServer): string | null {
   if (missingPackages.length > 0) return missingPackagesText(missingPackages);

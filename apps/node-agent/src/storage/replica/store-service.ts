@@ -1,12 +1,9 @@
 import type { KeptStore, MachineState } from '#libs/contracts';
 import type { Host, ReplicaPort } from '#libs/host';
-import { DRBD, EXPORT_ROOT, isReadOnly, keptAt, mountAt, planStoreServer, type StoreServerStep } from '#libs/storage';
+import { DRBD, EXPORT_ROOT, isReadOnly, keptAt, mountAt, planStoreStart, type StoreServerStep } from '#libs/storage';
 import type { PartResult } from '../../machine-state/part.js';
 import { Mutex } from '../../shared/mutex.js';
 import type { StoresPart } from '../stores.part.js';
-
-const MOUNTING: readonly StoreServerStep['kind'][] = ['make-root', 'mount-file-system'];
-const SERVING: readonly StoreServerStep['kind'][] = ['write-settings', 'write-exports', 'serve'];
 
 /** Returns the store as its holder mounts it: on the DRBD device. */
 export const onDrbd = (store: KeptStore): KeptStore => ({ ...store, backing: { kind: 'device', path: DRBD.device } });
@@ -42,17 +39,8 @@ export class StoreService {
   start(store: KeptStore, beforeStep: (step: StoreServerStep) => Promise<void>): Promise<void> {
     return this.mutex.run(async () => {
       const { storeServer } = this.host;
-      const aim = { desired: [{ ...store, folders: [], purged: [] }], managed: [], made: new Map(), today: '' };
-      const observed = await storeServer.observe(aim.desired, []);
-      const { steps, refusals } = planStoreServer(aim, observed);
-      if (refusals[0] !== undefined) throw new Error(refusals[0].message);
-      // The plan exports only what is mounted, so the rest is planned as if the mount had succeeded.
-      const found = Object.entries(observed.fileSystems).map(
-        ([name, one]) => [name, { ...one, isMounted: true }] as const,
-      );
-      const { steps: rest } = planStoreServer(aim, { ...observed, fileSystems: Object.fromEntries(found) });
-      const isIn = (kinds: readonly string[]) => (step: StoreServerStep) => kinds.includes(step.kind);
-      for (const step of [...steps.filter(isIn(MOUNTING)), ...rest.filter(isIn(SERVING))]) {
+      const observed = await storeServer.observe([{ ...store, folders: [], purged: [] }], []);
+      for (const step of planStoreStart(store, observed)) {
         await beforeStep(step);
         await storeServer.apply(step);
       }
