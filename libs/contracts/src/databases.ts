@@ -114,6 +114,8 @@ export const databaseSocket = z.object({
   port: port.min(1),
   /** Whether the app server tests the connection. An external server might block it for connecting without a login. */
   isProbed: z.boolean().optional(),
+  /** True if the nodes run the server. A new address then leads to the same data, so open connections may stay. */
+  isManaged: z.boolean().optional(),
 });
 
 export const observedDatabaseSocket = z.object({ serviceId: id, isReachable: z.boolean() });

@@ -28,7 +28,7 @@ export interface SocketsContext {
 }
 
 const STOP_SECONDS = 2;
-/** How long the forwarder of an earlier release keeps its open connections. A PHP request ends sooner. */
+/** How long a forwarder that was replaced keeps its open connections. A PHP request ends sooner. */
 const OVERLAP_MS = 360_000;
 const SCRIPT = 'forwarder.pl';
 
@@ -37,9 +37,9 @@ export class DatabaseSockets {
   private readonly directory: StateDirectory;
   private readonly home: DaemonHome;
   private readonly prepared = new Set<string>();
-  /** When the forwarders of this release were first started. */
-  private startedAtMs: number | undefined;
   private forwarders = new Map<string, Daemon>();
+  /** The replaced forwarders that may keep their open connections, by name. */
+  private readonly overlaps = new Map<string, { readonly serviceId: string; readonly untilMs: number }>();
 
   constructor(private readonly context: SocketsContext) {
     const { config, bootId, clock, random, onService } = context;
@@ -55,28 +55,47 @@ export class DatabaseSockets {
   async reconcile(sockets: readonly DatabaseSocket[]): Promise<Failure[]> {
     if (sockets.length === 0 && this.home.records.names().length === 0) return [];
     const concerns = sockets.map(({ serviceId }) => serviceId);
-    const routes: string[] = [];
     const forwarders = new Map<string, Daemon>();
     for (const socket of sockets) {
       const path = databaseSocketPath(socket.serviceId, this.context.runDirectory ?? DATABASE_RUN_DIRECTORY);
       if (!this.prepared.has(path)) await this.prepare(path);
       const definition = defineForwarder(this.directory.pathOf(SCRIPT), path, socket);
-      routes.push(nameRoute(path, socket));
-      forwarders.set(definition.name, this.forwarders.get(definition.name) ?? new Daemon(this.home, definition));
+      const { name } = definition;
+      forwarders.set(name, this.forwarders.get(name) ?? (await this.replace(definition, path, socket)));
     }
     this.forwarders = forwarders;
     const failures: Failure[] = [];
     for (const forwarder of forwarders.values()) failures.push(...(await forwarder.run()));
     const nowMs = this.context.clock.monotonicMs();
-    const isOverlapping = nowMs - (this.startedAtMs ??= nowMs) < OVERLAP_MS;
+    for (const [name, { serviceId, untilMs }] of this.overlaps)
+      if (nowMs >= untilMs || !concerns.includes(serviceId)) this.overlaps.delete(name);
     // An earlier agent may have started these, so only their names are known.
     for (const name of this.home.records.names().filter((recorded) => !forwarders.has(recorded))) {
-      if (isOverlapping && routes.some((route) => name.startsWith(route))) continue;
+      if (this.overlaps.has(name)) continue;
       await new SupervisedProgram(name, this.home)
         .disable(STOP_SECONDS)
         .catch((error: unknown) => failures.push({ subject: `service ${name}`, message: messageOf(error) }));
     }
     return failures.map((failure) => ({ ...failure, concerns }));
+  }
+
+  /** Returns the forwarder that takes the socket over, and decides which of its predecessors keep their connections. */
+  private async replace(definition: DaemonDefinition, path: string, socket: DatabaseSocket): Promise<Daemon> {
+    const { serviceId, isManaged = false } = socket;
+    const forwarder = new Daemon(this.home, definition);
+    const listenerFile = `${serviceId}.listener`;
+    const listener = await this.directory.read(listenerFile);
+    const untilMs = this.context.clock.monotonicMs() + OVERLAP_MS;
+    for (const name of this.home.records.names()) {
+      if (name.startsWith(nameRoute(path, socket)) || (isManaged && name === listener))
+        this.overlaps.set(name, { serviceId, untilMs });
+    }
+    this.overlaps.delete(definition.name);
+    if (listener === definition.name) return forwarder;
+    // If the service has returned to an earlier address, that forwarder may still run without its socket.
+    if (listener !== null) await forwarder.stop();
+    await this.directory.write(listenerFile, definition.name);
+    return forwarder;
   }
 
   /** The settings files next to the socket are for the command line programs of sites on a node without sandboxes. */

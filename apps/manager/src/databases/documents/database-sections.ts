@@ -119,6 +119,8 @@ function describeSocket(
     fixed === null
       ? context.machines.flatMap((one) => (one.id === spec.nodeId ? chooseServerAddress(one, client, context) : []))
       : [fixed];
-  const isProbed = spec.external === null && !nodeIdsOf(spec).includes(client.id);
-  return hosts.map((host) => ({ serviceId: id, host, port: spec.port, ...(isProbed && { isProbed }) }));
+  const isManaged = spec.external === null;
+  const isProbed = isManaged && !nodeIdsOf(spec).includes(client.id);
+  const flags = { ...(isManaged && { isManaged }), ...(isProbed && { isProbed }) };
+  return hosts.map((host) => ({ serviceId: id, host, port: spec.port, ...flags }));
 }
