@@ -248,6 +248,26 @@ describe('a database pair', { timeout: 180_000 }, () => {
     expect([one, two].filter(hasCopied)).toEqual([]);
   });
 
+  it('keeps a writer whose commits are slow, but not one that commits nothing', async () => {
+    const { node } = held;
+    const serveForLong = async () => {
+      const { monotonicMs } = { ...node.clock };
+      expect(await serve()).toBeNull();
+      node.clock.monotonicMs = () => monotonicMs() + 60_000;
+      return serve();
+    };
+    await node.asRoot('SET GLOBAL binlog_commit_wait_count = 100, GLOBAL binlog_commit_wait_usec = 4000000');
+    const whileSlow = await serveForLong().finally(() => node.asRoot('SET GLOBAL binlog_commit_wait_count = 0'));
+    expect(whileSlow).toBeNull();
+    await waitUntilProtected();
+    const whileStuck = await node.service.server.query(async (sql) => {
+      await sql('FLUSH TABLES WITH READ LOCK');
+      return serveForLong();
+    }, PATIENT.timeout);
+    expect(whileStuck).toBe('MariaDB does not finish writes. Check its disk.');
+    await expectNothingLost();
+  });
+
   it('fails over from a writer whose disk is full', async () => {
     expect(held.node).toBe(two);
     await withFullDisk(0, async () => {

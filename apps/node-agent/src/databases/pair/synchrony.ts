@@ -8,7 +8,7 @@ import { type PairRecord, REPLICATION_USER } from './pair-record.js';
 const STANDBY_PATIENCE_MS = 3000;
 /** A standby that was too slow is not waited for again during this time. */
 const STANDBY_REST_MS = 10_000;
-/** The writer counts as failing if its own commits do not finish for this long. */
+/** The writer counts as failing if its own commits do not finish, and its binary log does not grow, for this long. */
 const WRITE_PATIENCE_MS = 10_000;
 const PULSE_TABLE = `${OWN_SQL_PREFIX}.pulse`;
 
@@ -21,7 +21,7 @@ export class Synchrony {
   /** False while a write of the record has an unknown outcome. */
   private isRecorded = true;
   private restUntilMs = -Infinity;
-  private failingSinceMs: number | null = null;
+  private stall: { readonly logEnd: string; readonly sinceMs: number } | null = null;
 
   constructor(
     private readonly server: MariadbServer,
@@ -74,11 +74,12 @@ export class Synchrony {
       await server.query(disconnectStandbys);
       this.restUntilMs = after.standbyRunId === null ? nowMs : nowMs + STANDBY_REST_MS;
     } else {
-      // The fault is on this node, so the standby stays in the record and can take over.
-      this.failingSinceMs ??= nowMs;
-      return nowMs - this.failingSinceMs < WRITE_PATIENCE_MS ? null : 'MariaDB does not finish writes. Check its disk.';
+      // The fault is on this node, so the standby stays in the record and can take over. A busy server is no fault.
+      const logEnd = await server.directory.readBinaryLogEnd();
+      if (this.stall?.logEnd !== logEnd) this.stall = { logEnd, sinceMs: nowMs };
+      return nowMs - this.stall.sinceMs < WRITE_PATIENCE_MS ? null : 'MariaDB does not finish writes. Check its disk.';
     }
-    this.failingSinceMs = null;
+    this.stall = null;
     return null;
   }
 

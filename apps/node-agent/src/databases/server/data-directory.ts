@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { chmod, chown, mkdir, readdir, readFile, rename, rm, statfs } from 'node:fs/promises';
+import { chmod, chown, mkdir, readdir, readFile, rename, rm, stat, statfs } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { z } from 'zod';
 import { findUser, pipeProgram, writeWhole } from '#libs/host';
@@ -50,6 +50,12 @@ export class DataDirectory {
   async readFreeBytes(): Promise<number | null> {
     const space = await statfs(this.path).catch(() => null);
     return space === null ? null : space.bavail * space.bsize;
+  }
+
+  /** Changes with every commit. It comes from the files, because a large commit blocks the statements that show it. */
+  async readBinaryLogEnd(): Promise<string> {
+    const newest = (await readFile(this.pathOf('data/bin.index'), 'utf8')).trimEnd().split('\n').at(-1) ?? '';
+    return `${newest} ${(await stat(join(this.pathOf('data'), newest))).size}`;
   }
 
   async isDiskFull(): Promise<boolean> {
