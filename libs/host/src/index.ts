@@ -129,7 +129,7 @@ export { explainResticError, resticFaultOf, resticOutputOf, shortenResticLine } 
 export { retryAfterUnlock } from './restic/restic-locks.js';
 export { type ResticAccess, ResticProgram } from './restic/restic-program.js';
 export { listUnconfiguredPackages } from './system/unconfigured-packages.js';
-export { startByFork, type StartedProgram, signalGroup } from './command/start-program.js';
+export { startByFork, type StartedProgram } from './command/start-program.js';
 export { ADMIT_SESSION_SCRIPT, renderConnectionScript, START_SESSION_SCRIPT } from './shell/shell-scripts.js';
 export { findShellObstacle } from './shell/shell-trial.js';
 export { startSiteCommand } from './shell/site-command.js';

@@ -3,10 +3,11 @@ import { createRequire } from 'node:module';
 import { Socket } from 'node:net';
 import { constants } from 'node:os';
 import { setTimeout as wait } from 'node:timers/promises';
+import { promisify } from 'node:util';
 import type * as Koffi from 'koffi';
 import { systemError } from '../sockets/libc.js';
 import { FIXED_PATH } from './command-runner.js';
-import { PROGRAM_ENVIRONMENT, type Ending, type StartProgram } from './start-program.js';
+import { PROGRAM_ENVIRONMENT, signalGroup, type Ending, type StartProgram } from './start-program.js';
 
 /** From glibc's spawn.h: POSIX_SPAWN_SETSIGDEF, POSIX_SPAWN_SETSIGMASK, POSIX_SPAWN_SETSID. */
 const FLAGS = 0x04 | 0x08 | 0x80;
@@ -26,17 +27,23 @@ const PROTOTYPES = {
   initActions: 'int posix_spawn_file_actions_init(void *actions)',
   addDuplicate: 'int posix_spawn_file_actions_adddup2(void *actions, int fd, int as)',
   freeActions: 'int posix_spawn_file_actions_destroy(void *actions)',
-  spawn: 'int posix_spawn(int *pid, str path, void *actions, void *attributes, const char **argv, const char **env)',
   waitpid: 'int waitpid(int pid, int *status, int options)',
 } as const;
+const SPAWN =
+  'int posix_spawn(int *pid, str path, void *actions, void *attributes, const char **argv, const char **env)';
 
-type Calls = Record<keyof typeof PROTOTYPES | 'errno', (...args: unknown[]) => number>;
+type Calls = Record<keyof typeof PROTOTYPES | 'errno', (...args: unknown[]) => number> & {
+  spawn(...args: unknown[]): Promise<number>;
+};
 type Pipe = readonly [read: number, write: number];
 
 /**
  * Returns a function that starts programs with posix_spawn(3), or null if koffi or glibc is missing. Node.js itself
  * uses fork(2), which is expensive: it blocks the event loop while it copies the page tables, and afterwards the first
  * write to each memory page causes a page fault.
+ *
+ * posix_spawn(3) waits until the kernel has loaded the program. On a busy host that takes long enough to lose a lease,
+ * so it runs in the thread pool. Programs start one after the other, which leaves the other threads free.
  */
 export function loadPosixSpawn(): StartProgram | null {
   const calls = loadCalls();
@@ -48,30 +55,41 @@ export function loadPosixSpawn(): StartProgram | null {
   calls.setDefaultSignals(attributes, signals);
   if (calls.setFlags(attributes, FLAGS) !== 0) return null;
 
+  let lastStart: Promise<unknown> = Promise.resolve();
   return (program, args) => {
-    const opened: number[] = [];
-    const pipe = (): Pipe => {
-      const fds = new Int32Array(2);
-      if (calls.pipe(fds, O_CLOEXEC) !== 0) throw systemError(calls.errno(), 'pipe');
-      opened.push(...fds);
-      return [fds[0] ?? -1, fds[1] ?? -1];
-    };
-    let ours: readonly number[] = [];
-    try {
-      const [input, output, errors] = [pipe(), pipe(), pipe()];
-      const pid = spawn(calls, attributes, [program, ...args], [input[0], output[1], errors[1]]);
-      ours = [input[1], output[0], errors[0]];
-      const stdin = new Socket({ fd: input[1], readable: false });
-      const stdout = new Socket({ fd: output[0], writable: false });
-      const stderr = new Socket({ fd: errors[0], writable: false });
-      const ended = Promise.all([closed(stdout), closed(stderr)])
-        .then(() => reap(calls, pid))
-        .finally(() => stdin.destroy());
-      return { pid, stdin, stdout, stderr, ended };
-    } finally {
-      for (const fd of opened) if (!ours.includes(fd)) closeSync(fd);
-    }
+    // Reject null bytes, because the C library would silently truncate an argument at the first one.
+    if ([program, ...args].some((word) => word.includes('\0'))) throw new TypeError('an argument has null bytes');
+    const [input, output, errors] = openPipes(calls);
+    const theirs = [input[0], output[1], errors[1]];
+    const started = lastStart
+      .then(() => spawn(calls, attributes, [program, ...args], theirs))
+      .finally(() => theirs.forEach((fd) => closeSync(fd)));
+    lastStart = started.catch(() => undefined);
+    const stdin = new Socket({ fd: input[1], readable: false });
+    const stdout = new Socket({ fd: output[0], writable: false });
+    const stderr = new Socket({ fd: errors[0], writable: false });
+    const ended = Promise.all([started, closed(stdout), closed(stderr)])
+      .then(([pid]) => reap(calls, pid))
+      .finally(() => [stdin, stdout, stderr].forEach((stream) => stream.destroy()));
+    const signal = (name: NodeJS.Signals): void =>
+      void started.then((pid) => signalGroup({ pid }, name)).catch(() => undefined);
+    return { stdin, stdout, stderr, ended, signal };
   };
+}
+
+function openPipes(calls: Calls): readonly [Pipe, Pipe, Pipe] {
+  const opened: number[] = [];
+  const pipe = (): Pipe => {
+    const fds = new Int32Array(2);
+    if (calls.pipe(fds, O_CLOEXEC) !== 0) {
+      const error = systemError(calls.errno(), 'pipe');
+      for (const fd of opened) closeSync(fd);
+      throw error;
+    }
+    opened.push(...fds);
+    return [fds[0] ?? -1, fds[1] ?? -1];
+  };
+  return [pipe(), pipe(), pipe()];
 }
 
 function loadCalls(): Calls | null {
@@ -79,25 +97,30 @@ function loadCalls(): Calls | null {
     const koffi = createRequire(import.meta.url)('koffi') as typeof Koffi;
     const library = koffi.load('libc.so.6');
     const calls = Object.entries(PROTOTYPES).map(([name, prototype]) => [name, library.func(prototype)] as const);
-    return { ...Object.fromEntries(calls), errno: () => koffi.errno() } as Calls;
+    const spawn = promisify(library.func(SPAWN).async);
+    return { ...Object.fromEntries(calls), spawn, errno: () => koffi.errno() } as Calls;
   } catch {
     return null;
   }
 }
 
-function spawn(calls: Calls, attributes: Uint8Array, argv: readonly [string, ...string[]], stdio: number[]): number {
-  // Reject null bytes, because the C library would silently truncate an argument at the first one.
-  if (argv.some((word) => word.includes('\0'))) throw new TypeError('an argument has null bytes');
+async function spawn(
+  calls: Calls,
+  attributes: Uint8Array,
+  argv: readonly [string, ...string[]],
+  stdio: number[],
+): Promise<number> {
   const [program, ...args] = argv;
   const path = pathOf(program);
   const [actions, pid] = [new Uint8Array(OPAQUE_BYTES), new Int32Array(1)];
   calls.initActions(actions);
   for (const [as, fd] of stdio.entries()) calls.addDuplicate(actions, fd, as);
-  const start = (file: string, words: readonly string[]): number =>
+  const start = (file: string, words: readonly string[]): Promise<number> =>
     calls.spawn(pid, file, actions, attributes, [...words, null], ENVIRONMENT);
-  let error = path === undefined ? constants.errno.ENOENT : start(path, argv);
+  let error = path === undefined ? constants.errno.ENOENT : await start(path, argv);
   // Like execvp(3), run a script without a shebang line through the shell.
-  if (path !== undefined && error === constants.errno.ENOEXEC) error = start('/bin/sh', ['/bin/sh', path, ...args]);
+  if (path !== undefined && error === constants.errno.ENOEXEC)
+    error = await start('/bin/sh', ['/bin/sh', path, ...args]);
   calls.freeActions(actions);
   if (error !== 0) throw systemError(error, `spawn ${program}`);
   return pid[0] ?? 0;

@@ -1,6 +1,8 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
 import { loadPosixSpawn } from './posix-spawn.js';
 import { SpawnRunner } from './spawn-runner.js';
@@ -112,4 +114,31 @@ describe.each([
       message: expect.stringContaining('more than 1000 bytes') as string,
     });
   });
+});
+
+describe(loadPosixSpawn.name, () => {
+  const start = loadPosixSpawn() ?? expect.fail('posix_spawn cannot be called');
+
+  it('lets the event loop run while the kernel loads a program, and does not forget a signal', async () => {
+    const path = join(await mkdtemp(join(tmpdir(), 'directorate-runner-')), 'slow');
+    await writeFile(path, '#!/bin/sh\nsleep 600', { mode: 0o755 });
+    // Opening a file waits while another process has a write lease on it (F_SETLEASE).
+    const lease = `$SIG{IO} = 'IGNORE'; open F, $ARGV[0]; fcntl F, 1024, 1 or die; syswrite STDOUT, 1; alarm 4; <STDIN>`;
+    const holder = spawn('perl', ['-e', lease, path]);
+    const released = once(holder, 'exit');
+    await once(holder.stdout, 'data');
+    const program = start(path, []);
+    for (const stream of [program.stdout, program.stderr]) stream.resume();
+    program.signal('SIGKILL');
+    holder.stdin.end();
+    expect([await released, await program.ended]).toEqual([[0, null], { code: null, signal: 'SIGKILL' }]);
+    await rm(dirname(path), { recursive: true });
+  });
+
+  it('starts many programs at once, with long arguments', async () => {
+    const [runner, long] = [new SpawnRunner(start), 'x'.repeat(100_000)];
+    const runs = Array.from({ length: 300 }, (_, index) => ({ program: 'echo', args: index > 0 ? [] : [long, long] }));
+    const results = await Promise.all(runs.map((command) => runner.run({ ...command, timeoutMs: 120_000 })));
+    expect(results.map(({ stdout }) => stdout).join('')).toBe(`${long} ${long}${'\n'.repeat(300)}`);
+  }, 120_000);
 });

@@ -1,7 +1,7 @@
 import { DomainError, messageOf } from '#libs/errors';
 import type { CommandResult, CommandRunner, HostCommand } from './command-runner.js';
 import { loadPosixSpawn } from './posix-spawn.js';
-import { signalGroup, startByFork, type StartedProgram, type StartProgram } from './start-program.js';
+import { startByFork, type StartedProgram, type StartProgram } from './start-program.js';
 import { CommandFailed, OutputLimitExceeded } from './command-failed.js';
 
 const DEFAULT_TIMEOUT_MS = 10_000;
@@ -54,20 +54,17 @@ async function collectResult(command: HostCommand, child: StartedProgram): Promi
   let failure: DomainError | undefined;
   const abort = (error: DomainError): void => {
     failure ??= error;
-    signalGroup(child, 'SIGKILL');
+    child.signal('SIGKILL');
   };
   const tooMuch = (): void => abort(new OutputLimitExceeded(`${lineOf(command)}: more than ${limit} bytes of output.`));
   const tooLate = (): void =>
     abort(new DomainError('command-timeout', `${lineOf(command)}: no end after ${timeoutMs} ms.`));
   const timer = setTimeout(tooLate, timeoutMs);
   const ended = child.ended.finally(() => clearTimeout(timer));
-  // A program that failed to start may have no streams.
-  if (child.pid !== undefined) {
-    child.stdout.on('data', (chunk: Buffer) => stdout.append(chunk) || tooMuch());
-    child.stderr.on('data', (chunk: Buffer) => stderr.append(chunk) || tooMuch());
-    child.stdin.on('error', () => undefined);
-    child.stdin.end(command.stdin ?? '');
-  }
+  child.stdout.on('data', (chunk: Buffer) => stdout.append(chunk) || tooMuch());
+  child.stderr.on('data', (chunk: Buffer) => stderr.append(chunk) || tooMuch());
+  child.stdin.on('error', () => undefined);
+  child.stdin.end(command.stdin ?? '');
   const { code, signal } = await ended;
   if (failure !== undefined) throw failure;
   const result = { exitCode: code ?? -1, stdout: stdout.text, stderr: stderr.text };

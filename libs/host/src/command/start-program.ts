@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import type { Readable, Writable } from 'node:stream';
+import { PassThrough, type Readable, type Writable } from 'node:stream';
 import { FIXED_PATH } from './command-runner.js';
 
 export const PROGRAM_ENVIRONMENT = { PATH: FIXED_PATH, LC_ALL: 'C' } as const;
@@ -12,12 +12,13 @@ export interface Ending {
 
 /** A program that leads its own session, with pipes to its standard streams. */
 export interface StartedProgram {
-  readonly pid: number | undefined;
   readonly stdin: Writable;
   readonly stdout: Readable;
   readonly stderr: Readable;
   /** Resolves after all output has been read. Rejects if the program could not be started. */
   readonly ended: Promise<Ending>;
+  /** Signals the program's process group, as soon as it exists. */
+  signal(signal: NodeJS.Signals): void;
 }
 
 /** Throws, or lets `ended` reject, when the program cannot be started. */
@@ -30,7 +31,9 @@ export const startByFork: StartProgram = (program, args) => {
     child.on('error', reject);
     child.on('close', (code, signal) => resolve({ code, signal }));
   });
-  return { pid: child.pid, stdin: child.stdin, stdout: child.stdout, stderr: child.stderr, ended };
+  // A program that failed to start may have no streams.
+  const { stdin = new PassThrough(), stdout = new PassThrough(), stderr = new PassThrough() } = child;
+  return { stdin, stdout, stderr, ended, signal: (signal) => signalGroup(child, signal) };
 };
 
 /** Sends a signal to a program, and to the processes that it has started. */

@@ -28,7 +28,7 @@ export class RoleDrillView {
   @ApiProperty({ type: 'string', nullable: true })
   failure!: string | null;
 
-  /** The longer of the two pauses that clients saw. Absent if it was not measured. */
+  /** The pause that clients saw during the move or the move back, whichever was longer. Absent if not measured. */
   @ApiProperty({ type: 'integer', required: false })
   gapMs?: number;
 }

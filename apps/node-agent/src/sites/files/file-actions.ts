@@ -11,7 +11,7 @@ import {
   STAGED_PREFIX,
 } from '#libs/contracts';
 import { DomainError, messageOf } from '#libs/errors';
-import { type CommandLine, type FileArea, signalGroup, type StartedProgram, startFileWorker } from '#libs/host';
+import { type CommandLine, type FileArea, type StartedProgram, startFileWorker } from '#libs/host';
 import { managerServerName, readLine, relayBytes } from '#libs/pki';
 import type { ImportDirectory } from '../../shared/import-directory.js';
 import type { Log } from '../../shared/log.js';
@@ -95,8 +95,8 @@ export class FileActions {
     const stop = (): void => {
       worker.stdin.destroy();
       worker.stdout.unpipe().resume();
-      signalGroup(worker, 'SIGTERM');
-      killTimer = setTimeout(() => signalGroup(worker, 'SIGKILL'), CLEANUP_MS).unref();
+      worker.signal('SIGTERM');
+      killTimer = setTimeout(() => worker.signal('SIGKILL'), CLEANUP_MS).unref();
     };
     worker.stderr.on('data', (text: Buffer) => (complaints = (complaints + text.toString()).slice(0, 500)));
     const discardRest = relayBytes(connection.once('close', stop), worker.stdin);

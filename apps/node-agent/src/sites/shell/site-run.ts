@@ -1,7 +1,7 @@
 import { constants } from 'node:os';
 import { type RunEnding, RUN_STREAMS, type RunStream, SITE_RUN_LIMITS, type SiteRunProgress } from '#libs/contracts';
 import { messageOf } from '#libs/errors';
-import { signalGroup, type StartedProgram } from '#libs/host';
+import { type StartedProgram } from '#libs/host';
 import type { Clock } from '../../shared/clock.js';
 
 export interface RunBounds {
@@ -59,7 +59,7 @@ export class SiteRun {
   /** Does not wait for the processes, which outlast SIGKILL while their store hangs. */
   kill(reason: Exclude<RunEnding['reason'], 'exited'>): void {
     if (this.ending !== null) return;
-    signalGroup(this.program, 'SIGKILL');
+    this.program.signal('SIGKILL');
     this.end(reason, null);
     for (const stream of RUN_STREAMS) this.program[stream].resume();
   }
