@@ -52,6 +52,8 @@ export class StoreRig {
   lostHolder: LostHolder | null = null;
   /** Everything that touches the store waits for this. */
   disk: Promise<void> = Promise.resolve();
+  /** The questions that the fence handler will ask during a promotion, one after the other. */
+  readonly questions: string[] = [];
   private attachedFiles: CopyFiles | null = null;
   private readonly term = new AbortController();
   private readonly driver: StoreDriver;
@@ -177,7 +179,11 @@ export class StoreRig {
       connect: (_copy, yields) => this.act(yields ? 'connect and yield' : 'connect', { connection: 'WFConnection' }),
       disconnect: () => this.act('disconnect', { connection: 'StandAlone', peerDisk: 'DUnknown' }),
       disconnectGracefully: () => this.act('disconnect gracefully', { connection: 'StandAlone', peerDisk: 'DUnknown' }),
-      promote: () => this.act('promote', { isPrimary: true, isPeerPrimary: false, disk: 'UpToDate' }),
+      promote: async () => {
+        while (this.questions.length > 0) await this.clock.sleep(250);
+        if (this.actions.at(-1) === 'refuse') throw new Error('Need access to UpToDate data');
+        await this.act('promote', { isPrimary: true, isPeerPrimary: false, disk: 'UpToDate' });
+      },
       demote: () => this.act('demote', { isPrimary: false }),
       resume: () => this.act('resume', { isSuspended: false }),
       readSizeBytes: () => 0,
@@ -185,8 +191,11 @@ export class StoreRig {
       down: () => this.act('down'),
       prepareServer: () => this.act('prepare server'),
       resetServer: () => this.act('reset server'),
-      questions: () => [],
-      answer: () => undefined,
+      questions: () => this.questions.slice(0, 1),
+      answer: (_question, isGranted) => {
+        this.questions.shift();
+        this.actions.push(isGranted ? 'grant' : 'refuse');
+      },
       watchQuestions: () => undefined,
       testWrite: () => this.disk,
       endUsers: () => undefined,

@@ -23,12 +23,19 @@ const FROZEN_FILE_SYSTEM: Obstacle = {
   message:
     'The file system of the store has taken no write for 8 s. If a snapshot has left it frozen, thaw it with fsfreeze --unfreeze.',
 };
+/** DRBD 8.4 can lose a flush that was running when it suspended the writes. Only a reboot ends the wait for it. */
+const LOST_WRITE: Obstacle = {
+  limitMs: 20_000,
+  message:
+    'DRBD has not finished a write for 20 s, and waits neither for its disk nor for its partner. Restart the node.',
+};
 
 /** Returns what a waiting write waits for on this node, or null if it waits for the arbiter or the partner. */
-function findObstacle({ isSuspended, localRequests, openRequests }: DrbdStatus): Obstacle | null {
+function findObstacle({ isSuspended, localRequests, openRequests, peerDisk }: DrbdStatus): Obstacle | null {
   if (isSuspended) return null;
   if (localRequests > 0) return HUNG_DISK;
-  return openRequests === 0 ? FROZEN_FILE_SYSTEM : null;
+  if (openRequests === 0) return FROZEN_FILE_SYSTEM;
+  return peerDisk === 'DUnknown' ? LOST_WRITE : null;
 }
 
 /**
@@ -55,6 +62,7 @@ export class DiskWatch {
 
   /** Returns why the store hangs, or null if it does not. Only the end of the test write ends a hang. */
   findHang(): string | null {
+    if (!this.isWriting) return this.judgeStall();
     this.hang ??= this.judgeStall();
     return this.hang;
   }
@@ -72,9 +80,10 @@ export class DiskWatch {
   }
 
   private judgeStall(): string | null {
-    const status = this.isWriting ? this.drbd.status() : null;
+    const status = this.drbd.status();
     const obstacle = status && findObstacle(status);
-    if (status === null || obstacle === null) {
+    // The other obstacles show only during a test write, but a lost write can also hold an unmount up.
+    if (status === null || obstacle === null || (!this.isWriting && obstacle !== LOST_WRITE)) {
       this.stall = null;
       return null;
     }

@@ -118,6 +118,37 @@ it('disconnects from a dead standby without waiting for the timeout of DRBD, but
   expect(rig.actions.at(-1)).toBe('disconnect');
 });
 
+it("stays connected to a silent standby while it uses that node's disk", async () => {
+  const rig = await startHolder();
+  rig.change({ disk: 'Diskless' });
+  await rig.dropStandby();
+  expect(rig.actions).toEqual([]);
+});
+
+it('stands by again if it loses its lease while the promotion waits for the fence handler', async () => {
+  const rig = new StoreRig(filesWith('a1'), BOTH);
+  await rig.standBy('b');
+  rig.isArbiterReachable = false;
+  rig.questions.push('first', 'second');
+  const starting = rig.activate().catch(String);
+  await rig.pass(1000);
+  await rig.deactivate();
+  expect([await starting, rig.actions.slice(-3)]).toEqual([
+    expect.stringContaining('UpToDate'),
+    ['refuse', 'refuse', 'unmount'],
+  ]);
+  rig.isArbiterReachable = true;
+  expect(await rig.standBy()).toBeNull();
+});
+
+it('gives up a store whose unmount waits for a write that the kernel has lost, and asks for a restart', async () => {
+  const rig = await startHolder();
+  rig.disk = new Promise(() => undefined);
+  rig.change({ connection: 'StandAlone', peerDisk: 'DUnknown', openRequests: 1 });
+  await rig.deactivate();
+  expect(await rig.standBy('b')).toContain('Restart the node');
+});
+
 describe('the ids of copies', () => {
   it('are added to a record and a copy of release 0.2', async () => {
     const rig = new StoreRig(filesWith(null), { currentIds: ['a', 'b'] });

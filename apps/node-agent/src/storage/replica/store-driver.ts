@@ -87,7 +87,7 @@ export class StoreDriver implements RoleDriver {
       if (replica?.id !== role.id) return ENDED;
       if (drbd.configuredId() !== role.id) await this.retire();
       else if (drbd.status()?.isPrimary === true) await this.release();
-      for (const question of drbd.questions()) drbd.answer(question, false);
+      this.refuseQuestions();
       const record = parseRecord(sight.record);
       this.standbyRecord = sight.isKnown ? record : null;
       if (record === null && replica.isFounder && sight.isKnown) return this.whyNotFound(replica);
@@ -138,8 +138,8 @@ export class StoreDriver implements RoleDriver {
   /** The kernel then asks whether it may write alone, as it does after its own timeout. */
   async dropStandby(): Promise<void> {
     const { drbd } = this.options;
-    if (this.kept() !== null && this.holding !== null && drbd.status()?.peerDisk !== 'DUnknown')
-      await drbd.disconnect();
+    const status = this.kept() === null || this.holding === null ? null : drbd.status();
+    if (isPromotable(status) && status?.peerDisk !== 'DUnknown') await drbd.disconnect();
   }
 
   async serve(role: Role): Promise<string | null> {
@@ -319,7 +319,7 @@ export class StoreDriver implements RoleDriver {
       const stored = await this.copy.recordOwnId(replica, record);
       if (!isDeepStrictEqual(stored, record))
         throw new Error('The id of the copy could not be written. Is the disk full?');
-      await drbd.promote(true);
+      await this.promote(term, true);
     });
     return holding;
   }
@@ -331,8 +331,19 @@ export class StoreDriver implements RoleDriver {
     // The partner's agent has lost the lease, but its kernel is still primary. Cutting the link makes that kernel
     // suspend all writes.
     if (drbd.status()?.isPeerPrimary === true) await drbd.disconnect();
-    await drbd.promote(false);
+    await this.promote(term, false);
     return holding;
+  }
+
+  /** The kernel waits for the fence handler without a limit, so its questions need an answer after the term too. */
+  private async promote({ signal }: Term, isFirst: boolean): Promise<void> {
+    const refusing = this.watch(() => Promise.resolve(signal.aborted ? this.refuseQuestions() : undefined));
+    await this.options.drbd.promote(isFirst).finally(() => refusing.stop());
+  }
+
+  private refuseQuestions(): void {
+    const { drbd } = this.options;
+    for (const question of drbd.questions()) drbd.answer(question, false);
   }
 
   /**
@@ -364,7 +375,7 @@ export class StoreDriver implements RoleDriver {
     });
     try {
       await service.stop();
-      for (const question of drbd.questions()) drbd.answer(question, false);
+      this.refuseQuestions();
       if (drbd.status()?.isPrimary === true) await drbd.demote();
       this.holding = null;
     } finally {
