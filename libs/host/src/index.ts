@@ -3,6 +3,7 @@ export { type FollowedProgram, followProgram } from './processes/follow-program.
 export { runToEnd } from './processes/run-to-end.js';
 export { isUnitRestarting } from './processes/restart-job.js';
 export { InstalledUnits, type UnitState } from './systemd/installed-units.js';
+export { lowerPriority } from './processes/priority.js';
 export { findUnitProcess } from './processes/unit-process.js';
 export { findUser } from './processes/find-user.js';
 export { projectsOf, setProject } from './storage/directory-project.js';

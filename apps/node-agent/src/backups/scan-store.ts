@@ -1,6 +1,6 @@
 import type { Readable } from 'node:stream';
 import type { StoreDirectory } from '#libs/contracts';
-import { pipeProgram, wrapCommand, hasExitedWith } from '#libs/host';
+import { lowerPriority, pipeProgram, wrapCommand, hasExitedWith } from '#libs/host';
 
 /**
  * A sparse file takes no disk space for its empty parts, but a backup still has to read them. This limits the total size
@@ -55,7 +55,7 @@ export async function scanStore(
   const prefix = onlySite === undefined ? '' : `${onlySite}/`;
   // A site can nest directories without end. restic cannot open a longer path anyway.
   const args = [`${root}/${prefix}`, '-xdev', '-type', 'f', '-printf', String.raw`%s %b %n ${prefix}%.4096P\0`];
-  const command = wrapCommand({ program: 'find', args }, { prefix: ['/usr/bin/nice'], deathSignal: 'KILL' });
+  const command = wrapCommand({ program: 'find', args }, { prefix: lowerPriority(), deathSignal: 'KILL' });
   const output = async (from: Readable): Promise<void> => {
     let rest = '';
     for await (const chunk of from.setEncoding('latin1') as AsyncIterable<string>) {

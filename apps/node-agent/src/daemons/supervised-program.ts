@@ -25,6 +25,8 @@ export interface ProgramCommand {
   readonly argv: readonly [string, ...string[]];
   readonly env?: Readonly<Record<string, string>>;
   readonly cwd?: string;
+  /** Set this for a small program that causes a failover if it has to wait for the CPU. */
+  readonly isUrgent?: boolean;
 }
 
 export interface SupervisionOptions {
@@ -115,14 +117,14 @@ export class SupervisedProgram {
     return this.status?.state === 'failed' ? this.status.detail : null;
   }
 
-  async start({ argv, env = {}, cwd = '/', stopTimeoutSeconds }: Start): Promise<void> {
+  async start({ argv, env = {}, cwd = '/', stopTimeoutSeconds, isUrgent }: Start): Promise<void> {
     const { processes, records, clock, unitPrefix = '' } = this.options;
     const { name, logFile, marker } = this;
     if ((await this.findOrAdoptProcess()) !== null) return;
     this.recordStart();
     const [program, ...args] = argv;
     try {
-      const unit = { name: `${unitPrefix}${name}`, stopTimeoutSeconds };
+      const unit = { name: `${unitPrefix}${name}`, stopTimeoutSeconds, ...(isUrgent && { isUrgent }) };
       const process = await processes.start({ program, args, env, cwd, logFile, unit, marker });
       await records.setProcess(name, process);
       await clock.sleep(SETTLE_MS);

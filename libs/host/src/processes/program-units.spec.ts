@@ -46,6 +46,13 @@ describe(ProgramUnits.name, () => {
     expect(await readdir(join(directory, 'run'))).toEqual([]);
   });
 
+  it("puts only an urgent program into the agent's slice", async () => {
+    await units.startService(wanted(), UNIT);
+    expect(started.args.join()).not.toContain('--slice');
+    await units.startService(wanted(), { ...UNIT, isUrgent: true });
+    expect(started.args).toContain('--slice=directorate.slice');
+  });
+
   it('does not wait for a mount that hangs at boot', async () => {
     answers['list-jobs'] = '12 remote-fs.target start waiting\n';
     await units.startService(wanted(), UNIT);

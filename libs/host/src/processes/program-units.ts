@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { DomainError } from '#libs/errors';
 import type { CommandRunner } from '../command/command-runner.js';
 import { SpawnRunner } from '../command/spawn-runner.js';
+import { URGENT_SLICE } from './priority.js';
 import type { CommandLine } from './run-as.js';
 import { isAgentUnit } from '../systemd/system-state.js';
 import { escapeArgument, newUnitName, renderEnvironment, unitPrefix } from './unit-text.js';
@@ -12,6 +13,8 @@ export interface UnitOptions {
   /** The unit is called `directorate-NAME-` and a random suffix. */
   readonly name: string;
   readonly stopTimeoutSeconds: number;
+  /** Puts the unit into the agent's slice. */
+  readonly isUrgent?: boolean;
 }
 
 export interface ServiceStart extends CommandLine {
@@ -115,7 +118,10 @@ export class ProgramUnits {
   }
 
   /** Returns null if systemd does not answer. */
-  private async commonArgs(unit: string, { name, stopTimeoutSeconds }: UnitOptions): Promise<string[] | null> {
+  private async commonArgs(
+    unit: string,
+    { name, stopTimeoutSeconds, isUrgent }: UnitOptions,
+  ): Promise<string[] | null> {
     // A start waits for the pending jobs of the units that it is ordered after, such as a mount that hangs at boot.
     const jobs = await this.systemctl('list-jobs', '--no-legend', '--full', ...NEEDED_UNITS).catch(() => null);
     if (jobs === null) return null;
@@ -124,6 +130,7 @@ export class ProgramUnits {
       '--quiet',
       `--unit=${unit}`,
       `--description=Directorate ${name}`,
+      ...(isUrgent === true ? [`--slice=${URGENT_SLICE}`] : []),
       ...asProperties({ Before: SHUTDOWN_UNIT, TimeoutStopSec: String(stopTimeoutSeconds) }),
       ...after.flatMap((needed) => asProperties({ After: needed })),
     ];

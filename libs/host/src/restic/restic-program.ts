@@ -7,6 +7,7 @@ import type { BackupLocation } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
 import { writeWhole } from '../files/whole-file.js';
 import { type PipedProgram, pipeProgram } from '../processes/pipe-program.js';
+import { lowerPriority } from '../processes/priority.js';
 import { wrapCommand } from '../processes/run-as.js';
 import { stopFutileRetries } from './futile-retries.js';
 import { listPrefixes, renameObject } from './s3-objects.js';
@@ -40,7 +41,7 @@ export class ResticProgram {
     /** A private directory for restic's cache and for SSH keys. */
     private readonly directory: string,
     /** By default restic runs at a low priority, so that it does not slow down the sites. */
-    private readonly niceness = 10,
+    private readonly hasLowPriority = true,
   ) {
     const { to } = access;
     if (to.kind === 'sftp') this.place = `${to.user}@${to.host}:${to.path}`;
@@ -62,7 +63,7 @@ export class ResticProgram {
     await mkdir(this.directory, { recursive: true, mode: 0o700 });
     const command = wrapCommand(
       { program: 'restic', args: [...(await this.locate(repository)), ...this.restrict(args)] },
-      { prefix: [...guard, '/usr/bin/nice', '-n', String(this.niceness)], deathSignal: 'TERM' },
+      { prefix: [...(this.hasLowPriority ? lowerPriority() : []), ...guard], deathSignal: 'TERM' },
     );
     await pipeProgram({
       ...command,

@@ -20,7 +20,7 @@ const FIRST_ANSWER_MS = 45_000;
 const SAMPLE_BYTES = 256 * 1024;
 const MAX_RETRIES = 3;
 /** At a low priority, a busy node would run into the time limits and blame the destination. */
-const NICENESS = 0;
+const HAS_LOW_PRIORITY = false;
 const withId = z.object({ id: z.string() });
 
 interface TestingNode {
@@ -58,7 +58,7 @@ class Trial {
     timeLimit: AbortSignal,
   ) {
     const access = { to: test.location, password: test.password };
-    this.program = new ResticProgram(access, directory, NICENESS);
+    this.program = new ResticProgram(access, directory, HAS_LOW_PRIORITY);
     this.formerProgram = withFormerPassword(access, node.passwordFile, directory);
     this.signal = AbortSignal.any([timeLimit, this.givingUp.signal]);
   }

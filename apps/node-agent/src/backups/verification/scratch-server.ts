@@ -1,5 +1,13 @@
 import { DomainError } from '#libs/errors';
-import { errorOutputOf, findUser, missingPackagesOf, pipeProgram, wrapCommand, writeWhole } from '#libs/host';
+import {
+  errorOutputOf,
+  findUser,
+  missingPackagesOf,
+  lowerPriority,
+  pipeProgram,
+  wrapCommand,
+  writeWhole,
+} from '#libs/host';
 import { DataDirectory } from '../../databases/server/data-directory.js';
 import { renderServerConfig } from '../../databases/server/server-config.js';
 import { rootAccess, type SqlAccess, withSql } from '../../databases/server/sql.js';
@@ -17,8 +25,8 @@ const OPTIONS = [
   '--innodb-doublewrite=0',
   '--innodb-log-file-size=16M',
 ];
-/** The live server comes first when CPU time or memory is short. */
-const LOW_PRIORITY = ['/usr/bin/nice', '-n', '10', '/usr/bin/choom', '-n', '1000', '--'];
+/** The live server comes first when memory is short. */
+const KILLED_FIRST = ['/usr/bin/choom', '-n', '1000', '--'];
 
 /** Runs `work` with an empty MariaDB server below `parent`. The server dies with the agent, or when `signal` aborts. */
 export async function withScratchServer(
@@ -37,7 +45,7 @@ export async function withScratchServer(
   });
   const command = wrapCommand(
     { program: '/usr/sbin/mariadbd', args: [`--defaults-file=${config}`, ...OPTIONS] },
-    { user: await findUser('mysql'), prefix: LOW_PRIORITY, deathSignal: 'KILL' },
+    { user: await findUser('mysql'), prefix: [...lowerPriority(), ...KILLED_FIRST], deathSignal: 'KILL' },
   );
   const ended = new AbortController();
   const stopped = AbortSignal.any([signal, ended.signal]);

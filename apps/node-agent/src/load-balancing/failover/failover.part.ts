@@ -386,7 +386,7 @@ export class FailoverPart implements MachinePart {
     ];
     return {
       name: NAME,
-      command: () => ({ argv }),
+      command: () => ({ argv, isUrgent: true }),
       stopTimeoutSeconds: STOP_SECONDS,
       // Whatever holds keepalived up, it keeps the addresses after another director has taken them over.
       probe: { ...COSTLY_RESTART, silentSeconds: WAKE_UP_SECONDS, excusedBy: 'none', ask: () => this.checkHeartbeat() },

@@ -53,6 +53,7 @@ export class EtcdServer {
         argv: [...URGENT, ...asUser(this.user, [ETCD_PROGRAM, ...this.args])],
         env: ETCD_ENV,
         cwd: path,
+        isUrgent: true,
       }),
       stopTimeoutSeconds: STOP_SECONDS,
       probe: createEtcdProbe(() => this.section && this.self && { section: this.section, self: this.self }),
