@@ -44,6 +44,8 @@ export class ProcessTree {
   }
 
   async kill(): Promise<void> {
+    // The known members may have started children before they exited.
+    await this.addMembers();
     if (!(await this.isAlive())) return;
     // Suspend first, so that no member starts a child between the search and the kill.
     await this.signal('SIGSTOP');
