@@ -23,25 +23,26 @@ async function createHolder() {
   const succeed = () => Promise.resolve(null);
   const reload = vi.fn(succeed);
   const isAnswering = vi.fn(() => Promise.resolve(true));
+  const [attach, startWithoutQueue, stopServing] = [vi.fn(succeed), vi.fn(succeed), vi.fn(succeed)];
   const clock = new SteppedClock();
   const holder = new MailHolder({
     servers: {
       reload,
       isAnswering,
       serve: succeed,
-      startWithoutQueue: succeed,
-      stopServing: succeed,
+      startWithoutQueue,
+      stopServing,
       isRunning: succeed,
       endStuckDeliveries: succeed,
       findTrouble: () => null,
     },
-    queue: { attach: succeed, measure: succeed, hasSpace: succeed, flushIfPostdated: succeed },
+    queue: { attach, measure: succeed, hasSpace: succeed, flushIfPostdated: succeed },
     usage: { measureAll: succeed },
     places: { run },
     clock,
   } as unknown as MailHolderParts);
   await holder.serve(PLAN);
-  return { holder, clock, reload, isAnswering };
+  return { holder, clock, reload, isAnswering, attach, startWithoutQueue, stopServing };
 }
 
 describe(MailHolder.name, () => {
@@ -57,6 +58,18 @@ describe(MailHolder.name, () => {
     await holder.serve({ ...PLAN, service });
     isAnswering.mockResolvedValueOnce(false);
     expect([await isInForce(), await isInForce()]).toEqual([false, true]);
+  });
+
+  it('does not keep restarting Dovecot while the queue is broken, and then attaches the queue again', async () => {
+    const { holder, attach, startWithoutQueue, stopServing } = await createHolder();
+    const renamed = { ...PLAN, service: { ...PLAN.service, hostName: 'mx.example' } };
+    attach.mockRejectedValue(new Error('no store'));
+    for (let round = 0; round < 3; round += 1) await expect(holder.serve(renamed)).rejects.toThrow('no store');
+    expect(startWithoutQueue).toHaveBeenCalledTimes(2);
+    expect(stopServing.mock.invocationCallOrder.at(-1)).toBeGreaterThan(attach.mock.invocationCallOrder.at(-1) ?? NaN);
+    attach.mockReset();
+    await holder.serve(PLAN);
+    expect(attach).toHaveBeenCalledOnce();
   });
 
   it('reloads Dovecot once after the clock was set back', async () => {

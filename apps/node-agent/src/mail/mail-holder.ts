@@ -1,4 +1,4 @@
-import { readFile } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import { listListenAddresses, type MailPlaces, type MailPlan } from '#libs/mail';
 import type { Term } from '#libs/redundancy';
 import type { EffectSink } from '../machine-state/pending-effects.js';
@@ -50,6 +50,7 @@ export class MailHolder {
   /** The names of the sites whose mail must be refused, because it would pile up in the queue that all sites share. */
   fullSites: readonly string[] = [];
   /** What the programs were started with. Null on a standby. */
+  private hasQueueFailed = false;
   private placement: string | null = null;
   /**
    * The monotonic time at which this agent started Postfix and Dovecot. If they survived a restart of the agent, it
@@ -108,20 +109,33 @@ export class MailHolder {
   }
 
   private async keepRunning(service: MailPlan['service'], finishStep?: Term['finishStep']): Promise<string | null> {
-    const { servers, queue, places, clock } = this.parts;
+    const { servers, places, clock } = this.parts;
     const [record, placement] = [`${places.run}/placement`, placementOf(service)];
     const isSame = (await readFile(record, 'utf8').catch(() => null)) === placement;
     if (!isSame || (!this.isActive && !(await servers.isRunning('postfix')))) {
+      await rm(record, { force: true });
       await servers.stopServing();
       this.startedAtMs = clock.monotonicMs();
-      // The queue waits for its store, which often fails over at the same time.
-      const starting = servers.startWithoutQueue(service);
-      await queue.attach(service).finally(() => starting);
+      await this.attachQueue(service);
       finishStep?.('Wait for the store, and check the queue');
       await replaceFile(record, placement);
     }
     this.placement = placement;
     return servers.serve(service);
+  }
+
+  /** The queue waits for its store, which often fails over at the same time. The other programs start meanwhile. */
+  private async attachQueue(service: MailPlan['service']): Promise<void> {
+    const { servers, queue } = this.parts;
+    const starting = this.hasQueueFailed ? null : servers.startWithoutQueue(service);
+    try {
+      await queue.attach(service).finally(() => starting);
+      this.hasQueueFailed = false;
+    } catch (error) {
+      this.hasQueueFailed = true;
+      await servers.stopServing();
+      throw error;
+    }
   }
 
   /**
