@@ -13,7 +13,7 @@ import { LoadClient } from '../load-balancing/load/load-client.js';
 import type { MachinePart } from '../machine-state/part.js';
 import type { EffectSink } from '../machine-state/pending-effects.js';
 import type { OwnAddress } from '../machine/machine-facts.js';
-import { answersPing, answersPingAtOnce } from '../shared/answers-ping.js';
+import { answersPing, isNodeSilent } from '../shared/answers-ping.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { StateDirectory } from '../shared/state-directory.js';
@@ -131,7 +131,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     baseAddresses,
     machineId,
     heartbeats: () => heartbeats.report(),
-    isReachable: (address) => answersPingAtOnce(context.dialer, address),
+    isSilent: (addresses) => isNodeSilent(context.dialer, addresses, context.ownAddresses()),
     nodesWithoutLink: (role) => roles.nodesWithoutLink(role),
     isAssigned: (address) =>
       context.ownAddresses().some((one) => one.device !== 'lo' && canonicalAddress(one.address) === address),

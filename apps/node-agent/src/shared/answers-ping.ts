@@ -1,18 +1,27 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Dialer } from '#libs/checks';
+import { type Dialer, pingOnce } from '#libs/checks';
+import { canonicalAddress } from '#libs/domain';
+import { ownAddresses } from '#libs/host';
 
 const TIMEOUT_MS = 1000;
-const QUICK = { pauseMs: 100, timeoutMs: 200 };
+const QUICK = { pausesMs: [0, 100], timeoutMs: 200 };
 
-/** Whether the host replies to one ping, by default within a second. */
-export const answersPing = (dialer: Pick<Dialer, 'ping'>, address: string, timeoutMs = TIMEOUT_MS): Promise<boolean> =>
-  dialer.ping({ address, port: 0, sourceAddress: null, mark: null, timeoutMs }).then(
-    () => true,
-    () => false,
+/** Whether the host replies to one ping within a second. */
+export const answersPing = async (dialer: Pick<Dialer, 'ping'>, address: string): Promise<boolean> =>
+  (await pingOnce(dialer, address, TIMEOUT_MS)) === 'answered';
+
+/**
+ * Whether a node ignores two pings at each of its addresses. For decisions that clients are waiting for. An address
+ * that this node has too, such as that of a container bridge, says nothing about the other.
+ */
+export async function isNodeSilent(
+  dialer: Pick<Dialer, 'ping'>,
+  addresses: readonly string[],
+  own: readonly { readonly address: string }[] = ownAddresses(),
+): Promise<boolean> {
+  const remote = addresses.filter((address) => !own.some((one) => canonicalAddress(one.address) === address));
+  const pings = remote.flatMap((address) =>
+    QUICK.pausesMs.map((ms) => sleep(ms).then(() => pingOnce(dialer, address, QUICK.timeoutMs))),
   );
-
-/** Whether a node of the cluster replies to one of two pings. For decisions that clients are waiting for. */
-export async function answersPingAtOnce(dialer: Pick<Dialer, 'ping'>, address: string): Promise<boolean> {
-  const ping = (): Promise<boolean> => answersPing(dialer, address, QUICK.timeoutMs);
-  return (await Promise.all([ping(), sleep(QUICK.pauseMs).then(ping)])).includes(true);
+  return pings.length > 0 && (await Promise.all(pings)).every((outcome) => outcome === 'unanswered');
 }

@@ -5,7 +5,7 @@ import type { RoleDriver } from '#libs/redundancy';
 import type { Membership } from '../identity/identity.js';
 import type { MachinePart } from '../machine-state/part.js';
 import type { EffectSink } from '../machine-state/pending-effects.js';
-import { answersPingAtOnce } from '../shared/answers-ping.js';
+import { isNodeSilent } from '../shared/answers-ping.js';
 import type { Clock } from '../shared/clock.js';
 import type { Log } from '../shared/log.js';
 import type { NewEvent } from '../shared/new-event.js';
@@ -115,8 +115,8 @@ export function composeStorage(context: StorageContext): Storage {
     onChange: wakeReporter,
   });
   const nfsClients = new LinuxNfsClients();
-  const isReachable = (address: string): Promise<boolean> => answersPingAtOnce(context.dialer, address);
-  const deadClients = new DeadClients({ clients: nfsClients, isReachable, log });
+  const isSilent = (addresses: readonly string[]): Promise<boolean> => isNodeSilent(context.dialer, addresses);
+  const deadClients = new DeadClients({ clients: nfsClients, isSilent, log });
   const service = new StoreService(stores, host, drbd);
   const driver = new StoreDriver({
     drbd,

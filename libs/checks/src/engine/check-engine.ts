@@ -53,7 +53,8 @@ export class CheckEngine implements CheckScheduling {
   private timerMs = Infinity;
 
   constructor(private readonly options: CheckEngineOptions) {
-    this.hosts = options.dialer === undefined ? null : new HostSilence(options.dialer, options.monotonicMs);
+    const { dialer, monotonicMs, isOwnAddress } = options;
+    this.hosts = dialer === undefined ? null : new HostSilence(dialer, monotonicMs, isOwnAddress);
   }
 
   sync(tasks: readonly CheckTask[]): string[] {

@@ -17,6 +17,8 @@ export interface CheckEngineOptions {
   readonly probe: (check: HealthCheckSpec, target: ProbeTarget) => Promise<ProbeResult>;
   /** With this, a server whose whole host has stopped answering is down before its probes time out. */
   readonly dialer?: Pick<Dialer, 'ping'>;
+  /** An answer from such an address does not show that the network works. */
+  readonly isOwnAddress?: (address: string) => boolean;
   /** A monotonic clock in milliseconds. */
   readonly monotonicMs: () => number;
   readonly now: () => Date;

@@ -12,15 +12,19 @@ interface Trial {
   readonly seconds: number;
   readonly servers?: number;
   readonly check?: object;
+  readonly ownAddress?: string;
 }
 
-const FIRST = '10.0.0.0';
+const [FIRST, OWN] = ['10.0.0.0', '10.0.0.1'];
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 /** A pseudo-random number from 0 to 1 for a seed, so that the compared engines see the same simulated network. */
 const draw = (...seed: unknown[]): number => createHash('md5').update(seed.join()).digest().readUInt32BE() / 2 ** 32;
 
 /** Lists when a server goes down, and when its host is found silent. */
-async function listRemovals({ network, seconds, servers = 3, check }: Trial, pings = true): Promise<string[]> {
+async function listRemovals(
+  { network, seconds, servers = 3, check, ownAddress }: Trial,
+  pings = true,
+): Promise<string[]> {
   vi.setSystemTime(0);
   const exchange = async (packet: 'probe' | 'ping', address: string, timeoutMs: number): Promise<boolean> => {
     const delayMs = network(packet, address, Date.now());
@@ -38,6 +42,7 @@ async function listRemovals({ network, seconds, servers = 3, check }: Trial, pin
       return { ok, reason: ok ? 'connected' : 'no answer', latencyMs: 1, raw: null, isUnreachable: !ok };
     },
     ...(pings && { dialer: { ping } }),
+    isOwnAddress: (address) => address === ownAddress,
     monotonicMs: () => Date.now(),
     now: () => new Date(),
     random: () => 0.5,
@@ -99,6 +104,14 @@ describe('a dead host', () => {
     [
       'no other host answers either',
       { seconds: 8, network: (_packet, _address, nowMs) => (nowMs < 2500 ? 1 : Infinity) },
+    ],
+    [
+      "only the director's own address answers",
+      {
+        seconds: 8,
+        ownAddress: OWN,
+        network: (_packet, address, nowMs) => (nowMs < 2500 || address === OWN ? 1 : Infinity),
+      },
     ],
     ['a program checks it', { seconds: 8, network: outage(2500), check: { kind: 'program', argv: ['/bin/true'] } }],
   ])('waits for the timeouts if %s', async (_why, trial) => {

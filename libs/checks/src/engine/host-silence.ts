@@ -1,5 +1,5 @@
-import { codeOf } from '../probes/failure.js';
 import type { Dialer } from '../probes/wire/dialer.js';
+import { pingOnce, type PingOutcome } from './ping-once.js';
 
 /** A host must miss this many pings to count as silent, so that packet loss cannot make it look dead. */
 const PINGS = 10;
@@ -10,10 +10,6 @@ const LEARN_EVERY_MS = 300_000;
 const LEARN = { attempts: 3, timeoutMs: 1000 } as const;
 /** Limits the pings when thousands of hosts appear or fail at once. The other hosts wait for their probes' timeouts. */
 const MAX_HOSTS_AT_ONCE = 64;
-const NO_ANSWER = new Set(['ETIMEDOUT', 'EHOSTUNREACH']);
-
-/** `unsent` means that the director itself failed, for example because it has too many open files. */
-type PingOutcome = 'answered' | 'unanswered' | 'unsent';
 
 /**
  * Distinguishes a dead host from a busy one. The kernel of a busy host still answers pings at once, even if its server
@@ -29,6 +25,7 @@ export class HostSilence {
   constructor(
     private readonly dialer: Pick<Dialer, 'ping'>,
     private readonly monotonicMs: () => number,
+    private readonly isOwnAddress: (address: string) => boolean = () => false,
   ) {}
 
   /** Records that a host has passed a probe, and now and then tests whether it answers pings. */
@@ -62,7 +59,7 @@ export class HostSilence {
 
   private async learn(address: string): Promise<void> {
     for (let attempt = 0; attempt < LEARN.attempts; attempt += 1) {
-      if ((await this.ping(address, LEARN.timeoutMs)) !== 'answered') continue;
+      if ((await pingOnce(this.dialer, address, LEARN.timeoutMs)) !== 'answered') continue;
       if (this.learnedAtMs.has(address)) this.pingable.add(address);
       return;
     }
@@ -73,7 +70,7 @@ export class HostSilence {
   private async inquire(address: string, durationMs: number): Promise<boolean> {
     const others = this.pingable
       .values()
-      .filter((one) => one !== address)
+      .filter((one) => one !== address && !this.isOwnAddress(one))
       .take(PINGS)
       .toArray();
     const [begunMs, gapMs] = [this.monotonicMs(), durationMs / PINGS];
@@ -85,21 +82,12 @@ export class HostSilence {
       if (seen.has('answered')) return false;
       // A busy director may send a ping late. The host still gets time to answer it.
       const timeoutMs = Math.max(gapMs, begunMs + durationMs - this.monotonicMs());
-      own.push(this.ping(address, timeoutMs).then((outcome) => (seen.add(outcome), outcome)));
+      own.push(pingOnce(this.dialer, address, timeoutMs).then((outcome) => (seen.add(outcome), outcome)));
       const other = others[index % others.length];
-      if (other !== undefined && index > 0) ofOthers.push(this.ping(other, timeoutMs));
+      if (other !== undefined && index > 0) ofOthers.push(pingOnce(this.dialer, other, timeoutMs));
     }
     if ((await Promise.all(own)).some((outcome) => outcome !== 'unanswered')) return false;
     return others.length === 0 || (await Promise.all(ofOthers)).includes('answered');
-  }
-
-  private async ping(address: string, timeoutMs: number): Promise<PingOutcome> {
-    try {
-      await this.dialer.ping({ address, port: 0, sourceAddress: null, mark: null, timeoutMs });
-      return 'answered';
-    } catch (error) {
-      return NO_ANSWER.has(codeOf(error)) ? 'unanswered' : 'unsent';
-    }
   }
 }
 

@@ -94,6 +94,7 @@ export function composeDirector(context: DirectorContext): Director {
       new CheckEngine({
         probe: context.probe,
         dialer: context.dialer,
+        isOwnAddress: (address) => context.ownAddresses().some((own) => own.address === address),
         monotonicMs: () => clock.monotonicMs(),
         now: () => clock.now(),
         random,

@@ -41,7 +41,7 @@ it.each<[string, Partial<typeof WELL>, string]>([
         isHeard: pings.includes(address),
         since: '',
       })),
-    isReachable: () => Promise.resolve(true),
+    isSilent: () => Promise.resolve(false),
     machineId: () => 'a',
     nodesWithoutLink: () => withoutLink,
     isAssigned: () => false,
@@ -65,7 +65,7 @@ it.each([
     network: { probeNeighbour: () => Promise.resolve(null), routeTo: () => Promise.resolve(null) },
     baseAddresses: () => [{ device: 'eth0', address: '10.0.0.1', prefixLength: 24, mac: null }],
     heartbeats: () => [],
-    isReachable: () => Promise.resolve(true),
+    isSilent: () => Promise.resolve(false),
     machineId: () => 'a',
     nodesWithoutLink: () => [],
     isAssigned: () => isAssigned,
@@ -84,8 +84,8 @@ it.each([
   ['answers on one cable', [CABLE], 0],
 ])('drops a standby without a lease only if it is dead: it %s', async (_case, pings: string[], drops) => {
   const dropStandby = vi.fn(() => Promise.resolve());
-  const isReachable = (address: string) => Promise.resolve(pings.includes(address));
-  const driver = new SegmentChecks({ isReachable } as SegmentChecksOptions).around({ ...READY, dropStandby });
+  const isSilent = (addresses: readonly string[]) => Promise.resolve(!addresses.some((one) => pings.includes(one)));
+  const driver = new SegmentChecks({ isSilent } as SegmentChecksOptions).around({ ...READY, dropStandby });
   await driver.dropStandby?.(ROLE, { addresses: [LAN, CABLE] } as RoleCandidate);
   expect(dropStandby).toHaveBeenCalledTimes(drops);
 });

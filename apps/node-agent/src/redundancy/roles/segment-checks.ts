@@ -10,8 +10,8 @@ export interface SegmentChecksOptions {
   /** The addresses of devices that have a carrier, excluding the addresses of roles. */
   readonly baseAddresses: () => readonly OwnAddress[];
   readonly heartbeats: () => readonly Heartbeat[];
-  /** Settles within a fraction of a second. */
-  readonly isReachable: (address: string) => Promise<boolean>;
+  /** Whether a node answers at none of these addresses. Settles within a fraction of a second. */
+  readonly isSilent: (addresses: readonly string[]) => Promise<boolean>;
   readonly machineId: () => string | undefined;
   /** The nodes that have reported to the arbiter that they have no link in the role's network. */
   readonly nodesWithoutLink: (role: WriterRole) => readonly string[];
@@ -60,9 +60,8 @@ export class SegmentChecks {
       findClientWait: driver.findClientWait?.bind(driver),
       // A node whose agent has stopped still replicates.
       dropStandby: async (role, standby) => {
-        if (driver.dropStandby === undefined) return;
-        const answers = await Promise.all(standby.addresses.map((address) => this.options.isReachable(address)));
-        if (!answers.includes(true)) await driver.dropStandby(role, standby);
+        if (driver.dropStandby !== undefined && (await this.options.isSilent(standby.addresses)))
+          await driver.dropStandby(role, standby);
       },
       deactivate: (role) => driver.deactivate(role),
       forget: (role) => driver.forget(role),

@@ -24,7 +24,7 @@ function createNode(listed: readonly NfsClient[], reachable: readonly string[] =
       writeNote: (_store, note) => Promise.resolve(void Object.assign(store, { note, writes: store.writes + 1 })),
       prepareRecords: (_store, names) => Promise.resolve(void (store.deleted = names)),
     },
-    isReachable: (address) => Promise.resolve(reachable.includes(address)),
+    isSilent: (addresses) => Promise.resolve(!addresses.some((address) => reachable.includes(address))),
     log,
   });
   return { store, log, deadClients };

@@ -21,8 +21,8 @@ export interface LostHolder {
 
 export interface DeadClientsOptions {
   readonly clients: NfsClientsPort;
-  /** Settles within a fraction of a second. */
-  readonly isReachable: (address: string) => Promise<boolean>;
+  /** Whether a node answers at none of these addresses. Settles within a fraction of a second. */
+  readonly isSilent: (addresses: readonly string[]) => Promise<boolean>;
   readonly log: Pick<Log, 'info' | 'warn'>;
 }
 
@@ -72,19 +72,17 @@ export class DeadClients {
   /** Only the addresses that may mount count, because an answer on a replication cable does not let a node reclaim. */
   private async confirmDeath({ clients }: KeptStore, holder: LostHolder | null): Promise<LostHolder | null> {
     const mounting = holder?.addresses.filter((one) => clients.some(({ address }) => address === one)) ?? [];
-    const answers = await Promise.all(mounting.map((address) => this.options.isReachable(address)));
-    return answers.includes(true) ? null : holder;
+    return holder !== null && (await this.options.isSilent(mounting)) ? holder : null;
   }
 
   private async findDeadNames(store: KeptStore, deadHolder: Promise<LostHolder | null>): Promise<string[]> {
-    const { clients, isReachable } = this.options;
-    const text = await clients.readNote(store.name);
+    const text = await this.options.clients.readNote(store.name);
     if (text === null) return [];
     const [note, holder] = [clientNote.parse(JSON.parse(text)), await deadHolder];
     const isDead = async ({ address, isSilent }: ClientNote['clients'][number]): Promise<boolean> => {
       // A holder can reach its own NFS server from the floating address.
       if (address === store.floatingAddress) return note.holderId === holder?.machineId;
-      return holder?.addresses.includes(address) === true || (isSilent && !(await isReachable(address)));
+      return holder?.addresses.includes(address) === true || (isSilent && (await this.options.isSilent([address])));
     };
     const verdicts = await Promise.all(note.clients.map(isDead));
     const living = new Set(note.clients.flatMap(({ name }, index) => (verdicts[index] === true ? [] : [name])));
