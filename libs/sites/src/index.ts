@@ -27,7 +27,7 @@ export {
 } from './nginx-checker.js';
 export { renderStoreNginx, storeNginxNameOf } from './nginx-files.js';
 export { renderFrontNginx } from './nginx-front.js';
-export { storeSocketOf, storeSocketsOf } from './nginx-hop.js';
+export { storeDetoursOf, storeSocketOf, storeSocketsOf } from './nginx-hop.js';
 export * from './page-cache.js';
 export {
   apacheNameOf,

@@ -11,6 +11,9 @@ export const storeSocketsOf = ({ run }: Pick<WebPlaces, 'run'>): string => `${ru
 export const storeSocketOf = (places: Pick<WebPlaces, 'run'>, store: string): string =>
   `${storeSocketsOf(places)}/${store}.sock`;
 
+/** The sockets at which the agent holds requests while it replaces the nginx of a store. */
+export const storeDetoursOf = (places: Pick<WebPlaces, 'run'>): string => `${storeSocketsOf(places)}/held`;
+
 /** The first lines of the configuration of each nginx. All of them write to one error log. */
 export const renderMainContext = (places: WebPlaces, name: string): string =>
   `# Written by directorate-agent; what is changed here is overwritten.

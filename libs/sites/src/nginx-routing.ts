@@ -1,6 +1,6 @@
 import { renderCacheLocations, renderCacheMaps } from './nginx-cache.js';
 import { ADMIT_HIT_CHECK } from './nginx-hit-checks.js';
-import { renderHopHeaders, storeSocketOf } from './nginx-hop.js';
+import { renderHopHeaders, storeDetoursOf, storeSocketOf } from './nginx-hop.js';
 import { keyOf } from './nginx-paths.js';
 import type { VisitorVariables } from './nginx-visitor.js';
 import { PAGES } from './pages.js';
@@ -49,10 +49,11 @@ export function renderRouting(
 function renderStores(sites: readonly WebSite[], places: WebPlaces): string[] {
   const states = new Map(sites.map(({ store, storeState }) => [store, storeState]));
   const upstreams = [...states.keys()].flatMap((store) => {
-    const server = `server unix:${word(storeSocketOf(places, store))};`;
+    const detour = word(`${storeDetoursOf(places)}/${store}.sock`);
+    const servers = `server unix:${word(storeSocketOf(places, store))} max_fails=0; server unix:${detour} max_fails=0 backup;`;
     return [
-      `upstream ${upstreamOf(store)} { ${server} keepalive 64; }`,
-      `upstream new_${upstreamOf(store)} { ${server} }`,
+      `upstream ${upstreamOf(store)} { ${servers} keepalive 64; }`,
+      `upstream new_${upstreamOf(store)} { ${servers} }`,
     ];
   });
   return [
@@ -136,7 +137,7 @@ const SHARED_LOCATIONS = `${ADMIT_HIT_CHECK}
   if ($directorate_location) {
     rewrite ^ $directorate_location last;
   }
-  # Only errors of this nginx get here, such as a store's nginx that is being restarted.
+  # Only errors of this nginx get here, such as a store's nginx that has crashed.
   error_page 502 = @directorate_unavailable;
   recursive_error_pages on;
   location = /.directorate-read {

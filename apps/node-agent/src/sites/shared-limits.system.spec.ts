@@ -126,6 +126,23 @@ describe.skipIf(!canServe)('what the sites of a node share', { timeout: 120_000 
     await expect.poll(() => rig.get(far)).toMatchObject({ body: 'on the new mount' });
   });
 
+  it("fails no request while a store's nginx is replaced", async () => {
+    const [replaced, statuses] = [new AbortController(), new Set<number>()];
+    const visit = async (method: string) => {
+      while (!replaced.signal.aborted) statuses.add((await rig.get(big, '/', method)).status);
+    };
+    const visits = Promise.all(['GET', 'POST', 'POST'].map(visit));
+    const readMasterPid = async () => (await rig.part.storeServers.serversOf('s1')[0].listPids())[0];
+    const pids = new Set([await readMasterPid()]);
+    for (let round = 0; round < 3; round += 1) {
+      await rig.part.storeServers.afterMount('s1');
+      pids.add(await readMasterPid());
+    }
+    replaced.abort();
+    await visits;
+    expect([pids.size, ...statuses]).toEqual([4, 200]);
+  });
+
   it('lets go of a store that was unmounted, even if the new mount fails', async () => {
     await rig.part.storeServers.beforeUnmount('s2', true);
     await rename(join(rig.root, 'stores/s2'), join(rig.root, 'stores/unmounted'));

@@ -10,6 +10,7 @@ import {
 import { askSocket, httpGet } from '../daemons/probe.js';
 import type { ProgramCommand } from '../daemons/supervised-program.js';
 import type { MountListener } from '../storage/mount-events.js';
+import { StoreDetour } from './store-detour.js';
 import { type ServerHome, WebServer } from './web-server.js';
 
 export interface StoreServersOptions {
@@ -113,7 +114,7 @@ export class StoreServers implements MountListener {
   private createServer(store: string): WebServer {
     const { port } = this.home;
     const { places } = this.options;
-    const socket = storeSocketOf(places, store);
+    const [socket, detour] = [storeSocketOf(places, store), new StoreDetour(places, store)];
     return new WebServer(this.home, {
       name: storeNginxNameOf(store),
       // A request without a site is refused before the store is read.
@@ -125,6 +126,7 @@ export class StoreServers implements MountListener {
         return this.confine(store, argv);
       },
       isListening: async () => (await port.entries(storeSocketsOf(places))).has(`${store}.sock`),
+      holdRequestsDuring: (replace) => detour.holdRequestsDuring(replace),
     });
   }
 

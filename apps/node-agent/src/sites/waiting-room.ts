@@ -18,7 +18,7 @@ interface Listener {
 
 /**
  * Holds PHP requests while their site is paused. nginx passes them to a socket here, and they are forwarded to the
- * site's PHP pool as soon as it resumes. No request is rejected or sent twice.
+ * site's PHP pool as soon as it resumes. No request is rejected or sent twice. `StoreDetour` does the same for a store.
  */
 export class WaitingRoom {
   private readonly listeners = new Map<string, Listener>();

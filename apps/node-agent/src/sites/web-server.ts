@@ -31,6 +31,8 @@ export interface ServerDefinition {
   readonly prepareStart?: (argv: ProgramCommand['argv']) => Promise<ProgramCommand['argv']>;
   /** Whether the server's socket is open. A start or a replacement waits for this to change. */
   readonly isListening?: () => Promise<boolean>;
+  /** Lets requests wait while neither the former nor the new server listens. */
+  readonly holdRequestsDuring?: (replace: () => Promise<void>) => Promise<void>;
 }
 
 /** What all web servers of a node share. */
@@ -174,9 +176,9 @@ export class WebServer {
     const { processes, clock } = this.home;
     const former = await this.daemon.findProcess();
     if (former === null || !this.isWanted) return;
-    await this.retire();
-    void clock.sleep(STOP_SECONDS * 1000).then(() => processes.signal(former, 'SIGKILL'));
-    await this.start();
+    await this.restartGracefully().finally(() => {
+      void clock.sleep(STOP_SECONDS * 1000).then(() => processes.signal(former, 'SIGKILL'));
+    });
   }
 
   /** Stops the server gracefully. Requests that are still open after `waitSeconds` are cut off. */
@@ -219,7 +221,16 @@ export class WebServer {
     const master = this.isWanted ? await this.findMaster() : null;
     if (master === null || !(await this.home.processes.isOutdated(master))) return;
     if (this.definition.isNodeScript === true) return this.replace();
+    if (this.definition.holdRequestsDuring !== undefined) return this.restartGracefully();
     await (this.definition.script === undefined ? this.retire() : this.signal('SIGUSR2'));
+  }
+
+  private restartGracefully(): Promise<void> {
+    const restart = async (): Promise<void> => {
+      await this.retire();
+      await this.start();
+    };
+    return this.definition.holdRequestsDuring?.(restart) ?? restart();
   }
 
   /** nginx releases its addresses at once, and exits when its open requests are done. The next start replaces it. */

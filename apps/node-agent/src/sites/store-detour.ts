@@ -1,0 +1,49 @@
+import { link, rm, stat } from 'node:fs/promises';
+import { connect } from 'node:net';
+import { storeDetoursOf, storeSocketOf, storeSocketsOf, type WebPlaces } from '#libs/sites';
+import { converse, httpGet } from '../daemons/probe.js';
+import { Mutex } from '../shared/mutex.js';
+import { makeDirectory, replaceFile } from '../shared/run-files.js';
+import { WaitingRoom } from './waiting-room.js';
+
+/** How long the former nginx gets to accept the connections in its queue. Its store may hang. */
+const QUEUE_MS = 5000;
+
+/**
+ * Holds the requests for a store while its nginx is replaced. The front tries the detour's socket whenever the socket
+ * of the store refuses a connection.
+ */
+export class StoreDetour {
+  private readonly mutex = new Mutex();
+  private readonly room: WaitingRoom;
+
+  constructor(
+    private readonly places: Pick<WebPlaces, 'run'>,
+    private readonly store: string,
+  ) {
+    this.room = new WaitingRoom(storeDetoursOf(places), storeSocketsOf(places));
+  }
+
+  holdRequestsDuring(replace: () => Promise<void>): Promise<void> {
+    return this.mutex.run(async () => {
+      // Without the detour some requests fail, but without the replacement all of them would.
+      await this.open().catch(() => undefined);
+      await replace().finally(() => this.room.keep([]));
+    });
+  }
+
+  private async open(): Promise<void> {
+    const { places, store } = this;
+    await makeDirectory(storeDetoursOf(places), 0o755);
+    const { gid } = await stat(storeSocketsOf(places));
+    await this.room.open([store], () => ({ uid: 0, gid }));
+    // nginx resets the connections that it has not accepted when it quits. So a plain file first takes the place of its
+    // socket, and a last request shows when the queue is empty. nginx still deletes that file as it would the socket.
+    const [socket, former] = [storeSocketOf(places, store), `${storeDetoursOf(places)}/${store}.former`];
+    await rm(former, { force: true });
+    await link(socket, former);
+    await replaceFile(socket, '');
+    await converse(connect(former), httpGet('/'), AbortSignal.timeout(QUEUE_MS));
+    await rm(former);
+  }
+}
