@@ -34,7 +34,13 @@ export class DatabasesPart implements MachinePart {
       void this.services.get(role.id)?.refresh();
     },
     serve: (role, term) => this.check(role, (member, wanted) => member.serve(wanted, term)),
-    prepareHandover: (role) => this.check(role, (member, wanted) => member.prepareHandover(wanted)),
+    prepareHandover: (role) =>
+      this.check(role, (member, wanted) =>
+        member.prepareHandover(
+          wanted,
+          role.addresses.map(({ address }) => address),
+        ),
+      ),
     describeBacklog: ({ id }) => this.services.get(id)?.member.progress.describeBacklog() ?? null,
     deactivate: async ({ id }) => this.services.get(id)?.member.endTerm(),
     forget: async ({ id }) => this.services.get(id)?.member.deactivate(),

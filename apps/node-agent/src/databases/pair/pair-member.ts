@@ -128,12 +128,16 @@ export class PairMember {
     return synchrony.step();
   }
 
-  async prepareHandover({ port, pair: { partner } }: PairedServer): Promise<string | null> {
+  async prepareHandover(
+    { port, pair: { partner } }: PairedServer,
+    addresses: readonly string[],
+  ): Promise<string | null> {
     const { server, synchrony } = this;
     if (partner === null || synchrony?.isProtected() !== true) return 'The standby has not received all writes yet.';
     this.commitPause?.abort();
     this.commitPause = new AbortController();
-    return prepareHandover(server, partnerAccess(partner.address, port, synchrony.secret), this.commitPause.signal);
+    const standby = partnerAccess(partner.address, port, synchrony.secret);
+    return prepareHandover(server, { standby, service: { addresses, port }, resume: this.commitPause.signal });
   }
 
   /** A standby that was not promoted yet keeps running, because it may have the only copy of its unapplied writes. */

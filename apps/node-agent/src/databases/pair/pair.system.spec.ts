@@ -13,7 +13,7 @@ const PATIENT = { timeout: 90_000, interval: 100 };
 const DISK_BYTES = 2 ** 31;
 const shop = newDatabase('shop');
 const single = newServer({ databases: [shop], users: [newUser('anna', shop)] });
-const role = { id: single.id } as WriterRole;
+const role = { id: single.id, addresses: [] } as unknown as WriterRole;
 
 let one: DatabaseNode;
 let two: DatabaseNode;
@@ -301,6 +301,22 @@ describe('a database pair', { timeout: 180_000 }, () => {
     await expect
       .poll(() => otherThan(held.node).report().standby, PATIENT)
       .toMatchObject({ lagSeconds: 0, busyWith: null });
+  });
+
+  it('gives a running request time to finish before a handover, and lets new connections wait', async () => {
+    const { address } = held.node;
+    const request = held.node.asUser('anna', 'SELECT SLEEP(600)').catch(() => null);
+    const sleeping = `SELECT id FROM information_schema.processlist WHERE state = 'User sleep'`;
+    await expect.poll(() => held.node.asRoot(sleeping), PATIENT).toHaveLength(1);
+    const [withAddress, beganMs] = [{ ...role, addresses: [{ address, prefixLength: 8 }] }, performance.now()];
+    await expect.poll(() => held.node.agent.part.driver.prepareHandover?.(withAddress, held.term), PATIENT).toBeNull();
+    expect(performance.now() - beganMs).toBeGreaterThan(1900);
+    const late = insertRow(held.node);
+    const listWaiting = () => execFileSync('ss', ['-Htn', 'state', 'syn-sent', 'dst', `${address}:${single.port}`]);
+    await expect.poll(() => String(listWaiting())).not.toBe('');
+    expect(await serve()).toBeNull();
+    for (const { id } of await held.node.asRoot(sleeping)) await held.node.asRoot(`KILL ${Number(id)}`);
+    await Promise.all([late, request]);
   });
 
   it.each(['is withdrawn', 'is abandoned by a frozen agent', 'happens'])(

@@ -7,6 +7,7 @@ export const copyPortOf = (port: number): number => port + 1;
 /** Lets only the cluster's nodes connect to a database service, because a node's addresses are often public. */
 export class PortFilter {
   private readonly table: string;
+  private readonly holdTable: string;
   private appliedClients = '';
 
   constructor(
@@ -14,6 +15,7 @@ export class PortFilter {
     serviceId: string,
   ) {
     this.table = `inet directorate_db_${serviceId.toLowerCase()}`;
+    this.holdTable = `${this.table}_hold`;
   }
 
   /** Replaces the rules atomically. Repeat it from time to time, because a reload of the firewall deletes them. */
@@ -36,12 +38,31 @@ export class PortFilter {
     this.appliedClients = clientAddresses.join();
   }
 
-  remove(): Promise<void> {
-    return this.replace('');
+  /** Drops new connections to these addresses, so that the clients try again. The kernel ends that after `seconds`. */
+  hold(port: number, addresses: readonly string[], seconds: number): Promise<void> {
+    const drop = (address: string): string =>
+      `${isIPv6(address) ? 'ip6' : 'ip'} daddr ${address} tcp dport @held tcp flags & (syn | ack) == syn drop`;
+    const rules = `table ${this.holdTable} {
+      set held { type inet_service; flags timeout; elements = { ${port} timeout ${seconds}s }; }
+      chain input {
+        type filter hook input priority filter
+        ${addresses.map(drop).join('\n')}
+      }
+    }`;
+    return this.replace(rules, this.holdTable);
   }
 
-  private async replace(rules: string): Promise<void> {
-    const stdin = `add table ${this.table}\ndelete table ${this.table}\n${rules}\n`;
+  endHold(): Promise<void> {
+    return this.replace('', this.holdTable);
+  }
+
+  async remove(): Promise<void> {
+    await this.endHold();
+    await this.replace('');
+  }
+
+  private async replace(rules: string, table = this.table): Promise<void> {
+    const stdin = `add table ${table}\ndelete table ${table}\n${rules}\n`;
     await this.commands.run({ program: 'nft', args: ['-f', '-'], stdin });
   }
 }
