@@ -51,7 +51,7 @@ export class VoterPaths {
   ) {
     const { caPem: ca, certificatePem: cert, keyPem: key } = section.tls;
     const secureContext = createSecureContext({ ca, cert, key });
-    this.agent = new Agent({ secureContext, keepAlive: true, maxFreeSockets: 4, timeout: 30_000 });
+    this.agent = new Agent({ secureContext, keepAlive: true, maxFreeSockets: 16, timeout: 30_000 });
     this.all = section.voters.flatMap(({ addresses, ...voter }) => addresses.map((address) => ({ ...voter, address })));
     this.ranked = this.all;
     this.slowness = section.electionSeconds ?? 1;

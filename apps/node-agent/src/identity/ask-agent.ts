@@ -42,7 +42,6 @@ export function askAgent(
         cert: certificatePem,
         key: keyPem,
         minVersion: 'TLSv1.2',
-        signal: AbortSignal.timeout(timeoutMs),
       },
       (response) => {
         const chunks: Buffer[] = [];
@@ -61,9 +60,9 @@ export function askAgent(
         });
       },
     );
-    outgoing.on('error', (error) =>
-      reject(error.name === 'AbortError' ? new Error(`no answer in ${timeoutMs} ms`) : error),
-    );
+    // The request option `signal` stays attached to the socket, and would abort a later request on it.
+    const timer = setTimeout(() => outgoing.destroy(new Error(`no answer in ${timeoutMs} ms`)), timeoutMs).unref();
+    outgoing.on('error', reject).on('close', () => clearTimeout(timer));
     outgoing.end(body === undefined ? undefined : JSON.stringify(body));
   });
 }

@@ -245,6 +245,18 @@ describe('the load of a node and its confirmation of a holder, over TLS', () => 
       await new Promise((resolve) => odd.close(resolve));
     });
 
+    it('asks a slow candidate over one connection, which outlives the time limit of its first request', async () => {
+      const clientPorts = new Set<number | undefined>();
+      const { machineId, address, port } = await answering(({ socket }, response) => {
+        clientPorts.add(socket.remotePort);
+        setTimeout(() => response.end('{"confirmed":[true]}'), 700);
+      });
+      const candidate = { machineId, addresses: [address], agentPort: port };
+      for (const timeoutMs of [3000, 20_000, 20_000, 20_000, 20_000])
+        expect(await askCandidate(director, candidate, [], timeoutMs)).toEqual([true]);
+      expect(clientPorts.size).toBe(1);
+    }, 60_000);
+
     it.each<[string, RequestListener, string]>([
       ['is silent', () => undefined, 'no answer in 1000 ms'],
       ['never ends', (_, response) => void response.write('{'), 'no answer in 1000 ms'],
