@@ -15,7 +15,8 @@ const routerIdOf = (clusterId: string): number => ((createHash('sha256').update(
 export const failoverOf = ({ cluster }: SettingsLayers, clusterId: string): FailoverSettings => ({
   isEnabled: false,
   routerId: routerIdOf(clusterId),
-  advertMilliseconds: 100,
+  // A failover then ends before TCP repeats a lost SYN, and a stall of half a second causes none.
+  advertMilliseconds: 300,
   transport: 'unicast',
   usesVirtualMac: false,
   checksRouter: false,

@@ -75,7 +75,7 @@ describe(buildMachineState.name, () => {
     const state = buildMachineState(two, view(), 1);
     expect(state.addresses).toEqual([]);
     const failover = failoverSection.parse(state.sections?.failover);
-    expect(failover).toMatchObject({ isHeld: false, advertMilliseconds: 100, transport: 'unicast' });
+    expect(failover).toMatchObject({ isHeld: false, advertMilliseconds: 300, transport: 'unicast' });
     expect(failover.groups).toMatchObject([
       { ownAddress: '10.0.0.2', others: [{ name: 'dir-A', address: '10.0.0.1' }], isPreferred: false },
     ]);

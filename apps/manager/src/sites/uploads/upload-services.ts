@@ -103,7 +103,8 @@ function specOf({ address, protocol }: Need): VirtualServiceSpec {
       protocol: 'tcp',
       port,
       persistence,
-      health: { checks: [{ kind: 'tcp', expect: '^SSH-' }, page] },
+      // ProFTPD starts a process before it greets, which takes a while on a busy node.
+      health: { checks: [{ kind: 'tcp', expect: '^SSH-', timeoutMs: 3000 }, page] },
     };
   }
   const ports = [`tcp/${port}`, `tcp/${FTPS_PASSIVE_PORTS.from}-${FTPS_PASSIVE_PORTS.to}`];

@@ -10,7 +10,7 @@ const t = texts.rareSettings.vrrp;
 
 const INPUTS: ValueInputs = {
   routerId: { ...t.routerId, type: 'number', min: 1, max: 255, usual: texts.rareSettings.automatic },
-  advertMilliseconds: { ...t.advertMilliseconds, type: 'number', min: 100, max: 40_950, usual: 100 },
+  advertMilliseconds: { ...t.advertMilliseconds, type: 'number', min: 100, max: 40_950, usual: 300 },
   transport: { ...t.transport, type: 'choice', options: Object.entries(t.transports) },
 };
 
