@@ -34,7 +34,7 @@ import { smsMemory } from './sms/sms-memory.js';
 import { smppSession } from './smpp/smpp-session.js';
 import { tableBenches } from './table/table-benches.js';
 import { takeover } from './takeover/takeover.js';
-import { powerCut } from './whole-cluster/power-cut.js';
+import { powerCut, storePause } from './whole-cluster/power-cut.js';
 import { wholeCluster } from './whole-cluster/whole-cluster.js';
 import { hostingBenches } from './wordpress/wordpress.js';
 
@@ -49,6 +49,7 @@ const BENCHES: readonly Bench[] = [
   managerTakeover,
   wholeCluster,
   powerCut,
+  storePause,
   idleAgent,
   idleManager,
   apiReads,

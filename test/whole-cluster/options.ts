@@ -9,6 +9,7 @@ export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
        npm run whole-cluster -- --guides [STAGE…] [OPTIONS]
        npm run whole-cluster -- routed-provider [OPTIONS]
        npm run whole-cluster -- power-cut-times [--cuts N] [--clients KIND,…] [OPTIONS]
+       npm run whole-cluster -- store-pause [--cuts N] [OPTIONS]
        npm run whole-cluster -- list
        npm run chaos -- [--minutes N] [--faults N] [--seed S] [--from N] [--only KIND,…] [--keep-going] [OPTIONS]
 
@@ -30,7 +31,7 @@ export interface Options {
   readonly isRouted: boolean;
   readonly isResumed: boolean;
   readonly isKept: boolean;
-  /** How often `power-cut-times` cuts the power of the holder, and that of the standby. */
+  /** How often `power-cut-times` and `store-pause` repeat each power cut. */
   readonly cuts: number;
   /** The clients that run together in `power-cut-times`. An empty list means each usual group in turn. */
   readonly clientKinds: readonly ClientKind[];

@@ -13,11 +13,13 @@ import { INSTALL_STATE } from '../../lab/src/install/wishes.js';
 import { findOrInstallWeed } from '../shared/s3-server.js';
 import { FORMER_RELEASE, VISITOR_NETWORK } from './cluster/layout.js';
 import { fetchWordpress } from './guide/wordpress.js';
+import { PACEMAKER_PACKAGES } from './pacemaker/configuration.js';
 import { readOptions } from './options.js';
 import { fetchRelease } from '../../lab/src/install/released-packages.js';
 
 const args = process.argv.slice(2);
-const grounds = await prepare(readOptions(args), console.log);
+const peerPackages = readOptions(args).trials.includes('store-pause') ? PACEMAKER_PACKAGES : [];
+const grounds = await prepare(readOptions(args), console.log, peerPackages);
 await fetchUserModeLinux(new Runner(new LocalPrograms()), join(INSTALL_STATE, '..'));
 await fetchWordpress();
 if (readOptions(args).trials.includes('disaster-recovery')) await findOrInstallWeed();

@@ -31,3 +31,13 @@ export const powerCut: Bench = {
     );
   },
 };
+
+export const storePause: Bench = {
+  name: 'store-pause',
+  about: "how long writes pause when the store's holder loses power, compared with Pacemaker, DRBD and NFS",
+  async run() {
+    await runTrials(['store-pause', '--cuts', String(CUTS)]);
+    const [ours, peer] = [readFigure('store-pause directorate'), readFigure('store-pause pacemaker')];
+    return [{ name: 'store-pause', unit: 's', ours, peer, peerName: "Debian's Pacemaker, tuned", maxRatio: 0.4 }];
+  },
+};

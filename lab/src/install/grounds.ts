@@ -68,12 +68,13 @@ export interface Grounds {
 export async function prepare(
   { suite, packages: ready }: Pick<Wishes, 'suite' | 'packages'>,
   say: Say,
+  further: readonly string[] = [],
 ): Promise<Grounds> {
   const root = await provideRoot(suite, say);
   const nspawn = await findNspawn();
   const packages = ready ?? (await buildPackages(say));
   const names = (await readdir(packages)).filter((name) => name.endsWith('.deb'));
-  await download({ root, nspawn, packages, names }, say);
+  await download({ root, nspawn, packages, names, further }, say);
   const work = join(INSTALL_STATE, 'machines');
   await rm(work, { recursive: true, force: true });
   return { base: { root, nspawn, work }, packages: names.map((name) => join(packages, name)) };
@@ -93,12 +94,22 @@ interface Download {
   readonly nspawn: readonly string[];
   readonly packages: string;
   readonly names: readonly string[];
+  /** Debian packages that only this run needs. */
+  readonly further: readonly string[];
 }
 
 /** Downloads the packages' dependencies in advance, because the test machines have no route to Debian. */
-async function download({ root, nspawn, packages, names }: Download, say: Say): Promise<void> {
+async function download({ root, nspawn, packages, names, further }: Download, say: Say): Promise<void> {
   const apt = [...inRoot(nspawn, root), `--bind-ro=${packages}:/mnt`, 'apt-get'];
-  const install = [...apt, 'install', '--yes', '--download-only', ...BESIDE, ...names.map((name) => `/mnt/${name}`)];
+  const install = [
+    ...apt,
+    'install',
+    '--yes',
+    '--download-only',
+    ...BESIDE,
+    ...further,
+    ...names.map((name) => `/mnt/${name}`),
+  ];
   const options = { timeoutMs: 15 * MINUTE_MS };
   if ((await host.exec([...install, '--no-download'], options)).exitCode === 0) return;
   say('Download what the packages need');

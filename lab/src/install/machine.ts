@@ -46,6 +46,8 @@ export const visitor = new Runner(new LocalPrograms(), (argv) => ['ip', 'netns',
 
 /** A Debian server with a systemd, a disk and a network of its own. */
 export class Machine {
+  /** A machine with its own kernel has booted when this unit is active. */
+  mainUnit = 'directorate-agent';
   private container: LabProcess | undefined;
   private leader = 0;
   private hasPower = false;
@@ -189,7 +191,7 @@ export class Machine {
     await this.kernel.disconnect();
     await this.spawn(this.kernel.argv);
     await eventually(`${this.name} has booted`, EMULATED_BOOT_MS, async () => {
-      const { stdout } = await this.inside.exec(['systemctl', 'is-active', 'directorate-agent']);
+      const { stdout } = await this.inside.exec(['systemctl', 'is-active', this.mainUnit]);
       return stdout.trim() === 'active';
     });
   }

@@ -19,6 +19,7 @@ import { powerCutTimes } from './power-cut-times.js';
 import { schedulers } from './schedulers.js';
 import { steady } from './steady.js';
 import { storeGaps } from './store-gaps.js';
+import { storePause } from './store-pause.js';
 import { wordpressOnNfs } from './wordpress-on-nfs.js';
 import { inForce } from './in-force.js';
 import { releaseUpgrade } from './release-upgrade.js';
@@ -53,9 +54,10 @@ export const TRIALS: readonly Trial[] = [
   returningHolder,
   steady,
   powerCutTimes,
+  storePause,
 ];
 /** These change the machines for good. */
-const LAST_TRIALS = [debianUpgrade, disasterRecovery, powerCutTimes];
+const LAST_TRIALS = [debianUpgrade, disasterRecovery, powerCutTimes, storePause];
 
 /**
  * Returns the trials that the options name, in that order, except that the one which starts from an earlier release

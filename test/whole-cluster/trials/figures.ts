@@ -18,9 +18,10 @@ export const CLIENT_GROUPS: readonly (readonly ClientKind[])[] = [
 /** The server that loses power: the one that holds all writer roles, or the other one. */
 export type Victim = 'holder' | 'standby';
 
-/** What the trials measure for the benchmarks `whole-cluster` and `power-cut`. */
+/** What the trials measure for the benchmarks `whole-cluster`, `power-cut` and `store-pause`. */
 export type Figure =
   | `${'pause' | 'waiting'} ${Victim} ${ClientKind}`
+  | `store-pause ${'directorate' | 'pacemaker'}`
   | 'planned-failures'
   | 'power-cut-failures'
   | 'store-switchover-seconds'

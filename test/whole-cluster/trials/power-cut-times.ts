@@ -55,7 +55,7 @@ async function measureCut(
 }
 
 /** A role that has moved without a cut shows that the host is too slow for the default tolerance. */
-async function gatherRoles(cluster: WholeCluster): Promise<Machine> {
+export async function gatherRoles(cluster: WholeCluster): Promise<Machine> {
   const holder = await cluster.findHolder('store-main');
   for (const role of await cluster.readRoles()) {
     if (role.holder?.name !== holder.name) await cluster.cli(`redundancy handover ${role.name} --wait`);
