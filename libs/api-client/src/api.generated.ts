@@ -14002,7 +14002,7 @@ export interface components {
             at: string;
             /** @description Why the drill failed; null if the role moved to the other node and back. */
             failure: string | null;
-            /** @description The longer of the two pauses that clients saw. Absent if it was not measured. */
+            /** @description The pause that clients saw during the move or the move back, whichever was longer. Absent if not measured. */
             gapMs?: number;
         };
         RoleTieView: {

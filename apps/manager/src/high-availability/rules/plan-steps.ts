@@ -10,7 +10,7 @@ import { install, MAIL_PAUSE, step, when } from './planned-step.js';
 import { findNearAddress } from './public-addresses.js';
 import type { PlannedStep } from './run.js';
 
-const STORE_PAUSE = 'Requests to sites wait while the store is mounted again, and some fail.';
+const STORE_PAUSE = 'Requests to sites wait while the store is mounted again.';
 const MANAGER_PAUSE = 'The panel and the API are unavailable while the manager restarts.';
 
 const join = ({ id, name }: Host, role: MachineRole): PlannedStep =>
@@ -73,7 +73,7 @@ export function planSteps(facts: Facts, layout: Layout): PlannedStep[] {
       step(
         `Pair the database service ${name} at ${addressOf(id)}`,
         { kind: 'database-pair', serviceId: id, address: addressOf(id) },
-        spec.address === null ? 'Connections to the databases fail until the new address is up.' : undefined,
+        spec.address === null ? 'New connections to the databases wait until the new address is up.' : undefined,
       ),
     ),
     ...planPublicServices(facts, layout),
@@ -169,7 +169,11 @@ function planDrills(
       step('Drill: move the virtual IPs to the other server and back', { kind: 'director-drill' }),
     ),
     ...listDatabases(facts, first.id).map(({ id, name }) =>
-      drill(`the database service ${name}`, addressOf(id), 'Connections to the databases end twice.'),
+      drill(
+        `the database service ${name}`,
+        addressOf(id),
+        'Requests to the databases wait twice, and long connections are ended.',
+      ),
     ),
     ...listStores(facts, first.id).map(({ id, name }) =>
       drill(`the store ${name}`, addressOf(id), 'Requests to sites wait twice.'),
