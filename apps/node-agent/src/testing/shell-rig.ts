@@ -146,11 +146,7 @@ export class ShellRig {
       ended: child.ended.then(({ code }) => ({ status: code, ...texts })).finally(() => (hasEnded = true)),
       output: () => texts.stdout + texts.stderr,
       kill: () => {
-        try {
-          if (!hasEnded && child.pid !== undefined) process.kill(child.pid, 'SIGKILL');
-        } catch {
-          // The client has just exited.
-        }
+        if (!hasEnded) child.signal('SIGKILL');
       },
     };
     this.clients.push(client);

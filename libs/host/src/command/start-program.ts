@@ -32,7 +32,11 @@ export const startByFork: StartProgram = (program, args) => {
     child.on('close', (code, signal) => resolve({ code, signal }));
   });
   // A program that failed to start may have no streams.
-  const { stdin = new PassThrough(), stdout = new PassThrough(), stderr = new PassThrough() } = child;
+  const {
+    stdin = new PassThrough(),
+    stdout = new PassThrough(),
+    stderr = new PassThrough(),
+  } = child as Partial<typeof child>;
   return { stdin, stdout, stderr, ended, signal: (signal) => signalGroup(child, signal) };
 };
 

@@ -11,7 +11,7 @@ it('kills a child that its parent started just before it exited', async () => {
   const pid = parent.pid ?? NaN;
   const tree = await ProcessTree.find({ pid, startTime: (await statOf(pid))?.startTime ?? '' });
   parent.stdin.end('\n');
-  const [[childPid]] = await Promise.all([once(parent.stdout, 'data'), once(parent, 'exit')]);
+  const [output] = await Promise.all([once(parent.stdout, 'data'), once(parent, 'exit')]);
   await tree.kill();
-  expect((await statOf(Number(childPid)))?.state).toBeOneOf([undefined, 'Z']);
+  expect((await statOf(Number(String(output))))?.state).toBeOneOf([undefined, 'Z']);
 });

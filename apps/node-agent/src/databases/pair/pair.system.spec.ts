@@ -251,9 +251,9 @@ describe('a database pair', { timeout: 180_000 }, () => {
   it('keeps a writer whose commits are slow, but not one that commits nothing', async () => {
     const { node } = held;
     const serveForLong = async () => {
-      const { monotonicMs } = { ...node.clock };
+      const before = { ...node.clock };
       expect(await serve()).toBeNull();
-      node.clock.monotonicMs = () => monotonicMs() + 60_000;
+      node.clock.monotonicMs = () => before.monotonicMs() + 60_000;
       return serve();
     };
     await node.asRoot('SET GLOBAL binlog_commit_wait_count = 100, GLOBAL binlog_commit_wait_usec = 4000000');

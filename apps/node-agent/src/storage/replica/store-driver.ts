@@ -337,7 +337,10 @@ export class StoreDriver implements RoleDriver {
 
   /** The kernel waits for the fence handler without a limit, so its questions need an answer after the term too. */
   private async promote({ signal }: Term, isFirst: boolean): Promise<void> {
-    const refusing = this.watch(() => Promise.resolve(signal.aborted ? this.refuseQuestions() : undefined));
+    const refusing = this.watch(() => {
+      if (signal.aborted) this.refuseQuestions();
+      return Promise.resolve();
+    });
     await this.options.drbd.promote(isFirst).finally(() => refusing.stop());
   }
 
