@@ -13,4 +13,4 @@ export type { ProbeTarget, ProbeTools } from './probes/probe-target.js';
 export { probe } from './probes/probe.js';
 export { CheckEngine } from './engine/check-engine.js';
 export { expectationOf } from './expectation.js';
-export { pingOnce } from './engine/ping-once.js';
+export { pingOnce, type PingOutcome } from './engine/ping-once.js';

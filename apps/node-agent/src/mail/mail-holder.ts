@@ -49,8 +49,8 @@ export class MailHolder {
   isQueueFull = false;
   /** The names of the sites whose mail must be refused, because it would pile up in the queue that all sites share. */
   fullSites: readonly string[] = [];
-  /** What the programs were started with. Null on a standby. */
   private hasQueueFailed = false;
+  /** What the programs were started with. Null on a standby. */
   private placement: string | null = null;
   /**
    * The monotonic time at which this agent started Postfix and Dovecot. If they survived a restart of the agent, it

@@ -11,7 +11,8 @@ it.each([
   ['answers at one address', [DEAD, ALIVE], false],
   ['has a container bridge with the same address as this node', [DEAD, BRIDGE], true],
   ['is this node', [BRIDGE], false],
-  ['could not be pinged because of a fault of this node', [DEAD, UNSENT], false],
+  ['could not be pinged because of a fault of this node', [UNSENT], false],
+  ['is dead, and also has an address without a route', [DEAD, UNSENT], true],
 ])('judges a node that %s', async (_case, addresses, isSilent) => {
   expect(await isNodeSilent({ ping }, addresses, [{ address: BRIDGE }])).toBe(isSilent);
 });

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { type Dialer, pingOnce } from '#libs/checks';
+import { type Dialer, pingOnce, type PingOutcome } from '#libs/checks';
 import { canonicalAddress } from '#libs/domain';
 import { ownAddresses } from '#libs/host';
 
@@ -11,8 +11,9 @@ export const answersPing = async (dialer: Pick<Dialer, 'ping'>, address: string)
   (await pingOnce(dialer, address, TIMEOUT_MS)) === 'answered';
 
 /**
- * Whether a node ignores two pings at each of its addresses. For decisions that clients are waiting for. An address
- * that this node has too, such as that of a container bridge, says nothing about the other.
+ * Whether a node answers neither of two pings at any of its addresses. For decisions that clients are waiting for. An address
+ * that this node has too, such as that of a container bridge, says nothing about the other. Nor does one to which no
+ * ping could be sent.
  */
 export async function isNodeSilent(
   dialer: Pick<Dialer, 'ping'>,
@@ -20,8 +21,8 @@ export async function isNodeSilent(
   own: readonly { readonly address: string }[] = ownAddresses(),
 ): Promise<boolean> {
   const remote = addresses.filter((address) => !own.some((one) => canonicalAddress(one.address) === address));
-  const pings = remote.flatMap((address) =>
-    QUICK.pausesMs.map((ms) => sleep(ms).then(() => pingOnce(dialer, address, QUICK.timeoutMs))),
-  );
-  return pings.length > 0 && (await Promise.all(pings)).every((outcome) => outcome === 'unanswered');
+  const ping = (address: string): Promise<PingOutcome>[] =>
+    QUICK.pausesMs.map((ms) => sleep(ms).then(() => pingOnce(dialer, address, QUICK.timeoutMs)));
+  const outcomes = await Promise.all(remote.flatMap(ping));
+  return outcomes.includes('unanswered') && !outcomes.includes('answered');
 }
