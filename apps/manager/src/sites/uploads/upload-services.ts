@@ -103,8 +103,7 @@ function specOf({ address, protocol }: Need): VirtualServiceSpec {
       protocol: 'tcp',
       port,
       persistence,
-      // ProFTPD starts a process before it greets, which takes a while on a busy node.
-      health: { checks: [{ kind: 'tcp', expect: '^SSH-', timeoutMs: 3000 }, page] },
+      health: { checks: [{ kind: 'tcp', expect: '^SSH-' }, page] },
     };
   }
   const ports = [`tcp/${port}`, `tcp/${FTPS_PASSIVE_PORTS.from}-${FTPS_PASSIVE_PORTS.to}`];
