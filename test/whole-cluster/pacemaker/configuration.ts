@@ -64,7 +64,7 @@ const renderValues = (element: string, id: string, values: Values): string =>
     .map(([name, value]) => `<nvpair id="${id}-${name}" name="${name}" value="${value}"/>`)
     .join('')}</${element}>`;
 
-/** `agent` is the class, the provider and the type, separated by colons. */
+/** `agent` names a Pacemaker resource agent, such as `ocf:heartbeat:IPaddr2`. A fence agent has an empty middle part. */
 function renderResource(id: string, agent: string, values: Values): string {
   const [kind, provider, type] = agent.split(':');
   const operations = ['start', 'stop', 'promote', 'demote', 'notify']

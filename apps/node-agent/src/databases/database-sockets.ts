@@ -79,7 +79,10 @@ export class DatabaseSockets {
     return failures.map((failure) => ({ ...failure, concerns }));
   }
 
-  /** Returns the forwarder that takes the socket over, and decides which of its predecessors keep their connections. */
+  /**
+   * Prepares the forwarder for a socket's current target. Earlier forwarders of that socket are added to `overlaps` if
+   * they lead to the same data, so that running queries can finish.
+   */
   private async replace(definition: DaemonDefinition, path: string, socket: DatabaseSocket): Promise<Daemon> {
     const { serviceId, isManaged = false } = socket;
     const forwarder = new Daemon(this.home, definition);

@@ -49,6 +49,7 @@ export class MailHolder {
   isQueueFull = false;
   /** The names of the sites whose mail must be refused, because it would pile up in the queue that all sites share. */
   fullSites: readonly string[] = [];
+  /** While the queue cannot be attached, Dovecot is not started early, or it would restart at every attempt. */
   private hasQueueFailed = false;
   /** What the programs were started with. Null on a standby. */
   private placement: string | null = null;

@@ -11,9 +11,8 @@ export const answersPing = async (dialer: Pick<Dialer, 'ping'>, address: string)
   (await pingOnce(dialer, address, TIMEOUT_MS)) === 'answered';
 
 /**
- * Whether a node answers neither of two pings at any of its addresses. For decisions that clients are waiting for. An address
- * that this node has too, such as that of a container bridge, says nothing about the other. Nor does one to which no
- * ping could be sent.
+ * Whether a node answers no ping at any of its addresses. It decides quickly, because clients are waiting. Two kinds of
+ * address are ignored: those that this node has too, such as a container bridge's, and those that it cannot send to.
  */
 export async function isNodeSilent(
   dialer: Pick<Dialer, 'ping'>,

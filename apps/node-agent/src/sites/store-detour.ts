@@ -37,8 +37,9 @@ export class StoreDetour {
     await makeDirectory(storeDetoursOf(places), 0o755);
     const { gid } = await stat(storeSocketsOf(places));
     await this.room.open([store], () => ({ uid: 0, gid }));
-    // nginx resets the connections that it has not accepted when it quits. So a plain file first takes the place of its
-    // socket, and a last request shows when the queue is empty. nginx still deletes that file as it would the socket.
+    // When nginx quits, it resets the connections that it has not accepted yet. So its socket is first replaced by a
+    // plain file, which sends new requests to the detour. The answer to one last request, over a hard link to the
+    // socket, shows that nginx has accepted all earlier ones. nginx later deletes the file as if it were its socket.
     const [socket, former] = [storeSocketOf(places, store), `${storeDetoursOf(places)}/${store}.former`];
     await rm(former, { force: true });
     await link(socket, former);

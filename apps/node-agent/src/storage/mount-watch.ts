@@ -47,7 +47,10 @@ export class MountWatch {
     this.reconnects.setAwaited([]);
   }
 
-  /** Checks the mounts now, so that an idle NFS client finds a new server. The server opens no file until then. */
+  /**
+   * Checks the mounts now. After a failover, that makes an idle NFS client reconnect and reclaim its locks, which the
+   * new server waits for before it opens any file.
+   */
   checkSoon(): void {
     void this.loop.wake();
   }

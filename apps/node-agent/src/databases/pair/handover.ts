@@ -32,7 +32,7 @@ export interface Handover {
 export function prepareHandover(writer: MariadbServer, { standby, service, resume }: Handover): Promise<string | null> {
   return new Promise((resolve, reject) => {
     const pause = async (sql: Sql): Promise<string | null> => {
-      // Without the hold, a few more requests fail. That is no reason to keep a role on a node that has to give it up.
+      // If new connections cannot be held back, a few requests fail. That must not prevent the handover.
       await writer.filter.hold(service.port, service.addresses, ABANDONED_SECONDS).catch(() => undefined);
       await waitForSessions(sql);
       await pauseCommits(sql);
@@ -50,7 +50,10 @@ export function prepareHandover(writer: MariadbServer, { standby, service, resum
   });
 }
 
-/** The writer's end would fail the requests that are running. A session that has been idle is probably a pooled one. */
+/**
+ * Gives running requests time to finish, because the handover stops MariaDB. Sessions that have been idle for a while
+ * probably belong to a connection pool, and are not waited for.
+ */
 async function waitForSessions(sql: Sql): Promise<void> {
   const busy = `SELECT 1 FROM information_schema.processlist WHERE host LIKE '%:%' AND user <> '${REPLICATION_USER}'
     AND (command <> 'Sleep' OR time < ${DRAIN_SECONDS}) LIMIT 1`;

@@ -3,7 +3,7 @@ import { CONFIRM_TERMS_PATH, confirmTermsAnswer, type RoleCandidate, type TermTo
 import { askAgent } from '../../identity/ask-agent.js';
 import type { Membership } from '../../identity/identity.js';
 
-/** A holder asks five times a second when it is late already. A handshake for each request would delay both nodes. */
+/** A holder whose lease runs low asks five times a second. A TLS handshake for each request would slow both nodes. */
 const agent = new Agent({ keepAlive: true, timeout: 3000 });
 
 /** Asks another candidate to confirm this node's terms. All paths are tried at once, because one may be cut. */

@@ -23,7 +23,7 @@ const FROZEN_FILE_SYSTEM: Obstacle = {
   message:
     'The file system of the store has taken no write for 8 s. If a snapshot has left it frozen, thaw it with fsfreeze --unfreeze.',
 };
-/** DRBD 8.4 can lose a flush that was running when it suspended the writes. Only a reboot ends the wait for it. */
+/** After DRBD 8.4 has suspended and resumed its writes, one can stay open until a reboot. It is probably a flush. */
 const LOST_WRITE: Obstacle = {
   limitMs: 20_000,
   message:
@@ -82,7 +82,8 @@ export class DiskWatch {
   private judgeStall(): string | null {
     const status = this.drbd.status();
     const obstacle = status && findObstacle(status);
-    // The other obstacles show only during a test write, but a lost write can also hold an unmount up.
+    // A hung disk or a frozen file system can be recognised only while a test write waits. A write that DRBD has lost
+    // is reported at any time, because it also blocks the unmount.
     if (status === null || obstacle === null || (!this.isWriting && obstacle !== LOST_WRITE)) {
       this.stall = null;
       return null;

@@ -335,7 +335,10 @@ export class StoreDriver implements RoleDriver {
     return holding;
   }
 
-  /** The kernel waits for the fence handler without a limit, so its questions need an answer after the term too. */
+  /**
+   * During a promotion, DRBD runs the fence handler, which waits without a limit for this agent's permission to write
+   * alone. If the role is lost meanwhile, that permission is refused, so that the promotion ends.
+   */
   private async promote({ signal }: Term, isFirst: boolean): Promise<void> {
     const refusing = this.watch(() => {
       if (signal.aborted) this.refuseQuestions();
