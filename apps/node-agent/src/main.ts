@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util';
 import { processEnvironment, readAgentConfig, VERSION } from '#libs/config';
 import { messageOf } from '#libs/errors';
-import { createLinuxHost, isUnitRestarting, startServiceWatchdog } from '#libs/host';
+import { createLinuxHost, isUnitRestarting, raiseThreads, startServiceWatchdog } from '#libs/host';
 import { findingText } from '#libs/installation';
 import { trimMemoryRegularly } from '#libs/memory';
 import { keptAt } from '#libs/storage';
@@ -166,6 +166,9 @@ async function main(args: readonly string[]): Promise<number> {
   } catch (error) {
     log.warn('systemd will not restart this agent if it hangs', { error: messageOf(error) });
   }
+  await raiseThreads().catch((error: unknown) =>
+    log.warn('on a busy node, this agent may renew its leases too late', { error: messageOf(error) }),
+  );
   const agent = await composeAgent({ config, host, clock: systemClock, log, random: Math.random });
   const stopped = new Promise<NodeJS.Signals>((resolve) => {
     process.once('SIGTERM', resolve);

@@ -3,7 +3,7 @@ export { type FollowedProgram, followProgram } from './processes/follow-program.
 export { runToEnd } from './processes/run-to-end.js';
 export { isUnitRestarting } from './processes/restart-job.js';
 export { InstalledUnits, type UnitState } from './systemd/installed-units.js';
-export { lowerPriority } from './processes/priority.js';
+export { lowerPriority, raiseThreads } from './processes/priority.js';
 export { findUnitProcess } from './processes/unit-process.js';
 export { findUser } from './processes/find-user.js';
 export { projectsOf, setProject } from './storage/directory-project.js';
@@ -130,7 +130,7 @@ export { explainResticError, resticFaultOf, resticOutputOf, shortenResticLine } 
 export { retryAfterUnlock } from './restic/restic-locks.js';
 export { type ResticAccess, ResticProgram } from './restic/restic-program.js';
 export { listUnconfiguredPackages } from './system/unconfigured-packages.js';
-export { startByFork, type StartedProgram } from './command/start-program.js';
+export { BY_FORK, type StartedProgram } from './command/start-program.js';
 export { ADMIT_SESSION_SCRIPT, renderConnectionScript, START_SESSION_SCRIPT } from './shell/shell-scripts.js';
 export { findShellObstacle } from './shell/shell-trial.js';
 export { startSiteCommand } from './shell/site-command.js';

@@ -3,7 +3,7 @@ import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Writable } from 'node:stream';
 import type { MachineState, ServedSite, ServedUploadAccount } from '#libs/contracts';
-import { BackgroundProcesses, SpawnRunner, startByFork } from '#libs/host';
+import { BackgroundProcesses, BY_FORK, SpawnRunner } from '#libs/host';
 import { sandboxDirectoryOf } from '#libs/sites';
 import { freePort } from '#libs/testing';
 import { createHostKeys, type HostKey, keyBlobOf } from '#libs/uploads';
@@ -127,7 +127,7 @@ export class ShellRig {
   /** Starts a program in the client's directory. Without `input`, its standard input stays open. */
   start(program: string, args: readonly string[], input?: string): Client {
     const home = this.path('client');
-    const child = startByFork('env', [
+    const child = BY_FORK.start('env', [
       `--chdir=${home}`,
       `HOME=${home}`,
       'TERM=xterm',

@@ -1,12 +1,13 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { mkdtemp, open, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
-import { describe, expect, it, vi } from 'vitest';
-import { loadPosixSpawn } from './posix-spawn.js';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { PosixSpawn } from './posix-spawn.js';
 import { SpawnRunner } from './spawn-runner.js';
-import { startByFork } from './start-program.js';
+import { BY_FORK, signalGroup } from './start-program.js';
 
 const sh = (script: string) => ({ program: '/bin/sh', args: ['-c', script] });
 
@@ -15,11 +16,20 @@ async function isAlive(pid: number): Promise<boolean> {
   return stat !== null && !/\) [ZX] /.test(stat);
 }
 
-describe.each([
-  ['posix_spawn', loadPosixSpawn() ?? expect.fail('posix_spawn cannot be called')],
-  ['fork', startByFork],
-])(`${SpawnRunner.name} by %s`, (_, start) => {
-  const runner = new SpawnRunner(start);
+async function makeFolder(): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), 'directorate-runner-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+  return folder;
+}
+
+const posixSpawn = PosixSpawn.load() ?? expect.fail('posix_spawn cannot be called');
+const STARTERS = [
+  ['posix_spawn', posixSpawn],
+  ['fork', BY_FORK],
+] as const;
+
+describe.each(STARTERS)(`${SpawnRunner.name} by %s`, (_, starter) => {
+  const runner = new SpawnRunner(starter);
 
   it('does not start a program with SIGPIPE ignored', async () => {
     await expect(runner.run(sh('kill -PIPE $$'))).rejects.toThrow('ended by SIGPIPE');
@@ -116,27 +126,69 @@ describe.each([
   });
 });
 
-describe(loadPosixSpawn.name, () => {
-  const start = loadPosixSpawn() ?? expect.fail('posix_spawn cannot be called');
+describe.each(STARTERS)('a detached program, started by %s', (_, starter) => {
+  async function detach(program: string, args: string[]) {
+    const logFile = join(await makeFolder(), 'log');
+    await using log = await open(logFile, 'a');
+    const { pid, ended } = await starter.detach({ program, args, env: { WORD: 'a=b' }, cwd: '/usr', logFd: log.fd });
+    return { pid, ended, readLog: () => readFile(logFile, 'utf8') };
+  }
 
-  it('lets the event loop run while the kernel loads a program, and does not forget a signal', async () => {
-    const path = join(await mkdtemp(join(tmpdir(), 'directorate-runner-')), 'slow');
+  it('gets its directory, variables, log and session, and no input', async () => {
+    const script = 'pwd; echo $WORD >&2; cat; cut -d " " -f 6 /proc/$$/stat; exit 3';
+    const { pid, ended, readLog } = await detach('/bin/sh', ['-c', script]);
+    expect([await ended, await readLog()]).toEqual([{ code: 3, signal: null }, `/usr\na=b\n${pid}\n`]);
+  });
+
+  it('leaves no zombie, also if several end at once', async () => {
+    const programs = await Promise.all([1, 2, 3].map(() => detach('/bin/sleep', ['600'])));
+    for (const { pid } of programs) process.kill(pid, 'SIGKILL');
+    for (const { pid, ended } of programs) {
+      expect(await ended).toEqual({ code: null, signal: 'SIGKILL' });
+      expect(existsSync(`/proc/${pid}`)).toBe(false);
+    }
+  });
+
+  it('is reported if it is missing', async () => {
+    await expect(detach('/no/such/program', [])).rejects.toThrow('spawn /no/such/program ENOENT');
+  });
+});
+
+describe(PosixSpawn.name, () => {
+  /** Returns a program that cannot be loaded before `release` is called, which resolves to false after a long wait. */
+  async function makeBlockedProgram() {
+    const path = join(await makeFolder(), 'slow');
     await writeFile(path, '#!/bin/sh\nsleep 600', { mode: 0o755 });
     // Opening a file waits while another process has a write lease on it (F_SETLEASE).
     const lease = `$SIG{IO} = 'IGNORE'; open F, $ARGV[0]; fcntl F, 1024, 1 or die; syswrite STDOUT, 1; alarm 4; <STDIN>`;
     const holder = spawn('perl', ['-e', lease, path]);
     const released = once(holder, 'exit');
     await once(holder.stdout, 'data');
-    const program = start(path, []);
+    const release = async () => {
+      holder.stdin.end();
+      return (await released)[0] === 0;
+    };
+    return { path, release };
+  }
+
+  it('lets the event loop run while the kernel loads a program, and does not forget a signal', async () => {
+    const { path, release } = await makeBlockedProgram();
+    const program = posixSpawn.start(path, []);
     for (const stream of [program.stdout, program.stderr]) stream.resume();
     program.signal('SIGKILL');
-    holder.stdin.end();
-    expect([await released, await program.ended]).toEqual([[0, null], { code: null, signal: 'SIGKILL' }]);
-    await rm(dirname(path), { recursive: true });
+    expect([await release(), await program.ended]).toEqual([true, { code: null, signal: 'SIGKILL' }]);
+  });
+
+  it('also lets it run while the kernel loads a detached program', async () => {
+    const { path, release } = await makeBlockedProgram();
+    const started = posixSpawn.detach({ program: path, args: [], env: {}, cwd: '/', logFd: 2 });
+    const isInTime = await release();
+    signalGroup(await started, 'SIGKILL');
+    expect(isInTime).toBe(true);
   });
 
   it('starts many programs at once, with long arguments', async () => {
-    const [runner, long] = [new SpawnRunner(start), 'x'.repeat(100_000)];
+    const [runner, long] = [new SpawnRunner(posixSpawn), 'x'.repeat(100_000)];
     const runs = Array.from({ length: 300 }, (_, index) => ({ program: 'echo', args: index > 0 ? [] : [long, long] }));
     const results = await Promise.all(runs.map((command) => runner.run({ ...command, timeoutMs: 120_000 })));
     expect(results.map(({ stdout }) => stdout).join('')).toBe(`${long} ${long}${'\n'.repeat(300)}`);

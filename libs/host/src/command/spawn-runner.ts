@@ -1,7 +1,7 @@
 import { DomainError, messageOf } from '#libs/errors';
 import type { CommandResult, CommandRunner, HostCommand } from './command-runner.js';
-import { loadPosixSpawn } from './posix-spawn.js';
-import { startByFork, type StartedProgram, type StartProgram } from './start-program.js';
+import { cheapestStarter } from './posix-spawn.js';
+import type { ProgramStarter, StartedProgram } from './start-program.js';
 import { CommandFailed, OutputLimitExceeded } from './command-failed.js';
 
 const DEFAULT_TIMEOUT_MS = 10_000;
@@ -28,17 +28,14 @@ class Collector {
   }
 }
 
-let cheapest: StartProgram | undefined;
-export const startCheaply: StartProgram = (program, args) =>
-  (cheapest ??= loadPosixSpawn() ?? startByFork)(program, args);
-
 /** Runs each program in its own process group, with only `LC_ALL=C` and a fixed PATH in its environment. */
 export class SpawnRunner implements CommandRunner {
-  constructor(private readonly start: StartProgram = startCheaply) {}
+  /** The default starter is loaded with the first command, because many processes never run one. */
+  constructor(private readonly starter?: ProgramStarter) {}
 
   async run(command: HostCommand): Promise<CommandResult> {
     try {
-      return await collectResult(command, this.start(command.program, command.args));
+      return await collectResult(command, (this.starter ?? cheapestStarter()).start(command.program, command.args));
     } catch (cause) {
       if (cause instanceof DomainError || cause instanceof TypeError) throw cause;
       const hint = `Install the program ${command.program}.`;

@@ -1,4 +1,5 @@
 import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { PassThrough, type Readable, type Writable } from 'node:stream';
 import { FIXED_PATH } from './command-runner.js';
 
@@ -21,23 +22,55 @@ export interface StartedProgram {
   signal(signal: NodeJS.Signals): void;
 }
 
-/** Throws, or lets `ended` reject, when the program cannot be started. */
-export type StartProgram = (program: string, args: readonly string[]) => StartedProgram;
+export interface DetachedStart {
+  readonly program: string;
+  readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
+  readonly cwd: string;
+  /** Receives the standard output and error. */
+  readonly logFd: number;
+}
 
-/** Starts a program the way Node.js does, by fork(2). */
-export const startByFork: StartProgram = (program, args) => {
-  const child = spawn(program, args, { env: PROGRAM_ENVIRONMENT, detached: true, stdio: ['pipe', 'pipe', 'pipe'] });
-  const ended = new Promise<Ending>((resolve, reject) => {
-    child.on('error', reject);
-    child.on('close', (code, signal) => resolve({ code, signal }));
-  });
-  // A program that failed to start may have no streams.
-  const {
-    stdin = new PassThrough(),
-    stdout = new PassThrough(),
-    stderr = new PassThrough(),
-  } = child as Partial<typeof child>;
-  return { stdin, stdout, stderr, ended, signal: (signal) => signalGroup(child, signal) };
+/** A program that leads its own session, and may outlive this process. */
+export interface DetachedProgram {
+  readonly pid: number;
+  /** Waiting for it does not keep this process alive. */
+  readonly ended: Promise<Ending>;
+}
+
+export interface ProgramStarter {
+  /** Throws, or lets `ended` reject, if the program cannot be started. */
+  start(program: string, args: readonly string[]): StartedProgram;
+  /** Rejects if the program cannot be started. */
+  detach(start: DetachedStart): Promise<DetachedProgram>;
+}
+
+/** Starts programs the way Node.js does, by fork(2). */
+export const BY_FORK: ProgramStarter = {
+  start(program, args) {
+    const child = spawn(program, args, { env: PROGRAM_ENVIRONMENT, detached: true, stdio: ['pipe', 'pipe', 'pipe'] });
+    const ended = new Promise<Ending>((resolve, reject) => {
+      child.on('error', reject);
+      child.on('close', (code, signal) => resolve({ code, signal }));
+    });
+    // A program that failed to start may have no streams.
+    const {
+      stdin = new PassThrough(),
+      stdout = new PassThrough(),
+      stderr = new PassThrough(),
+    } = child as Partial<typeof child>;
+    return { stdin, stdout, stderr, ended, signal: (signal) => signalGroup(child, signal) };
+  },
+
+  async detach({ program, args, env, cwd, logFd }) {
+    const child = spawn(program, args, { detached: true, cwd, env, stdio: ['ignore', logFd, logFd] });
+    const ended = new Promise<Ending>((resolve) => {
+      child.once('exit', (code, signal) => resolve({ code, signal }));
+    });
+    await once(child, 'spawn');
+    child.unref();
+    return { pid: child.pid ?? 0, ended };
+  },
 };
 
 /** Sends a signal to a program, and to the processes that it has started. */

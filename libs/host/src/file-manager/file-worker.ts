@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { json } from 'node:stream/consumers';
 import { FILE_LIMITS, type FileAnswer, type FileOrder, KEPT_NAMES_SHOWN, type ZipEncoding } from '#libs/contracts';
 import { DomainError } from '#libs/errors';
-import { startCheaply } from '../command/spawn-runner.js';
+import { cheapestStarter } from '../command/posix-spawn.js';
 import type { StartedProgram } from '../command/start-program.js';
 import { embedFile } from '../files/embed-file.js';
 import { type CommandLine, wrapCommand } from '../processes/run-as.js';
@@ -33,7 +33,7 @@ export interface FileArea {
 export function startFileWorker(order: FileOrder, { enter, ...terms }: FileArea): StartedProgram {
   const command = enter({ program: '/usr/bin/perl', args: ['-e', SCRIPT] });
   const { program, args } = wrapCommand(command, { deathSignal: 'TERM' });
-  const worker = startCheaply(program, args);
+  const worker = cheapestStarter().start(program, args);
   const line = formatOrder({
     ...order,
     ...terms,

@@ -1,4 +1,3 @@
-import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { atOnce } from '../files/at-once.js';
@@ -6,6 +5,7 @@ import { ProgramUnits, type UnitOptions } from './program-units.js';
 import { isOutdated } from './outdated.js';
 import { openLog } from './process-log.js';
 import { waitForSignalHandler } from './signal-handlers.js';
+import { cheapestStarter } from '../command/posix-spawn.js';
 import { signalGroup } from '../command/start-program.js';
 
 /**
@@ -127,14 +127,9 @@ export class BackgroundProcesses {
   }
 
   private async startAsChild({ program, args, cwd, env }: BackgroundStart, logFd: number): Promise<number> {
-    const child = spawn(program, args, { detached: true, cwd, env, stdio: ['ignore', logFd, logFd] });
-    const pid = await new Promise<number>((resolve, reject) => {
-      child.once('error', reject);
-      child.once('spawn', () => resolve(child.pid ?? 0));
-    });
+    const { pid, ended } = await cheapestStarter().detach({ program, args, cwd, env, logFd });
     this.exits.delete(pid);
-    child.once('exit', (code, signal) => this.exits.set(pid, signal ?? `exit status ${code ?? 0}`));
-    child.unref();
+    void ended.then(({ code, signal }) => this.exits.set(pid, signal ?? `exit status ${code ?? 0}`));
     return pid;
   }
 

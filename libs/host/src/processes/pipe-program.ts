@@ -5,6 +5,7 @@ import { pipeline } from 'node:stream/promises';
 import { DomainError, messageOf } from '#libs/errors';
 import { FIXED_PATH } from '../command/command-runner.js';
 import { CommandFailed } from '../command/command-failed.js';
+import { usualPriority } from './priority.js';
 
 export interface PipedProgram {
   readonly program: string;
@@ -39,7 +40,7 @@ const EARLY_END = ['EPIPE', 'ERR_STREAM_PREMATURE_CLOSE'];
  * output. An error from `output` or `input` kills the program.
  */
 export async function pipeProgram(command: PipedProgram): Promise<void> {
-  const [program = '', ...args] = [...identity(), command.program, ...command.args];
+  const [program = '', ...args] = [...usualPriority(), ...identity(), command.program, ...command.args];
   const child = spawn(program, args, {
     cwd: command.directory ?? '/',
     env: { PATH: FIXED_PATH, LC_ALL: 'C', ...command.environment },

@@ -1,4 +1,4 @@
-import { startCheaply } from '../command/spawn-runner.js';
+import { cheapestStarter } from '../command/posix-spawn.js';
 import type { StartedProgram } from '../command/start-program.js';
 import { type CommandLine, wrapCommand } from '../processes/run-as.js';
 
@@ -20,5 +20,5 @@ export function startSiteCommand(
     { program: '/bin/sh', args: ['-c', GIVE_PIPES, String(uid), sandboxed.program, ...sandboxed.args] },
     { deathSignal: 'KILL' },
   );
-  return startCheaply(program, args);
+  return cheapestStarter().start(program, args);
 }

@@ -21,6 +21,7 @@ export interface Libc {
   epoll_ctl(epoll: number, operation: number, fd: number, event: Uint8Array): number;
   epoll_wait(epoll: number, events: Uint8Array, count: number, timeoutMs: number): number;
   ioctl(fd: number, request: number, value: Uint8Array): number;
+  sched_setscheduler(threadId: number, policy: number, parameters: Uint8Array): number;
   /** Returns the address of a typed array. The array needs its own ArrayBuffer, so that its memory is never moved. */
   address(memory: Uint8Array): bigint;
   /** Returns the errno of the previous call. */
@@ -64,6 +65,9 @@ function open(): Libc {
     ) as Libc['recvmmsg'],
     if_nametoindex: library.func('unsigned int if_nametoindex(const char *name)') as Libc['if_nametoindex'],
     ioctl: library.func('int ioctl(int fd, uint64_t request, uint8_t *value)') as Libc['ioctl'],
+    sched_setscheduler: library.func(
+      'int sched_setscheduler(int thread, int policy, const uint8_t *parameters)',
+    ) as Libc['sched_setscheduler'],
     address: (memory) => koffi.address(memory),
     epoll_create1: library.func('int epoll_create1(int flags)') as Libc['epoll_create1'],
     epoll_ctl: library.func(

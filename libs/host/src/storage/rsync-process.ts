@@ -5,7 +5,8 @@ import { join } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { messageOf } from '#libs/errors';
 import { FIXED_PATH } from '../command/command-runner.js';
-import { wrapCommand, type RunAs } from '../processes/run-as.js';
+import { usualPriority } from '../processes/priority.js';
+import { wrapCommand, type CommandLine, type RunAs } from '../processes/run-as.js';
 import { signalGroup } from '../command/start-program.js';
 
 /**
@@ -34,11 +35,14 @@ export interface RsyncRun {
   readonly onOutput: (text: string) => void;
 }
 
+const commandFor = (args: readonly string[], runAs: RunAs): CommandLine =>
+  wrapCommand({ program: 'rsync', args }, { ...runAs, prefix: [...usualPriority(), ...(runAs.prefix ?? [])] });
+
 /** Runs the rsync(1) client. An abort kills it with its children, and throws once they have exited. */
 export async function runRsync(run: RsyncRun): Promise<Ending> {
   const { args, input: text, runAs, connection, isReceiver = false, signal, onOutput } = run;
   signal.throwIfAborted();
-  const line = wrapCommand({ program: 'rsync', args }, runAs);
+  const line = commandFor(args, runAs);
   const child = spawn(line.program, line.args, {
     cwd: '/',
     detached: true,
@@ -77,7 +81,7 @@ export async function serveRsync(settings: string, connection: Duplex, runAs = A
     const file = join(place, 'rsyncd.conf');
     await writeFile(file, settings, { mode: 0o600 });
     if (connection.destroyed) return;
-    const line = wrapCommand({ program: 'rsync', args: [`--config=${file}`, '--server', '--daemon', '.'] }, runAs);
+    const line = commandFor([`--config=${file}`, '--server', '--daemon', '.'], runAs);
     const child = spawn(line.program, line.args, {
       cwd: '/',
       env: { PATH: FIXED_PATH, LC_ALL: 'C' },
