@@ -133,8 +133,7 @@ export class VoterPaths {
     return [...this.ranked].sort((one, other) => round(one) - round(other));
   }
 
-  private async send(path: VoterPath, url: string, body: object | undefined, limit: AbortSignal): Promise<unknown> {
-    if (limit.aborted) throw new Error('no answer in time');
+  private async send(path: VoterPath, url: string, body: object | undefined, signal: AbortSignal): Promise<unknown> {
     const outgoing = request({
       host: path.address,
       port: this.port,
@@ -143,10 +142,8 @@ export class VoterPaths {
       path: url,
       headers: url === '/v3/maintenance/status' ? {} : NEEDS_LEADER,
       agent: this.agent,
+      signal,
     });
-    // The request option `signal` is not used: it stays attached to the socket and would abort a later request.
-    const end = (): void => void outgoing.destroy(new Error('no answer in time'));
-    limit.addEventListener('abort', end);
     try {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
         outgoing.on('response', resolve).on('error', reject).end(JSON.stringify(body));
@@ -154,8 +151,8 @@ export class VoterPaths {
       const answer: unknown = JSON.parse(await text(response));
       if (response.statusCode === 200) return answer;
       throw new Error(refusal.safeParse(answer).data?.message ?? `status ${response.statusCode ?? 0}`);
-    } finally {
-      limit.removeEventListener('abort', end);
+    } catch (cause) {
+      throw signal.aborted ? new Error('no answer in time', { cause }) : cause;
     }
   }
 }

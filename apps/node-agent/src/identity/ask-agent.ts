@@ -29,6 +29,7 @@ export function askAgent(
   { agent = false, maxBytes = 4096 }: AskOptions = {},
 ): Promise<string> {
   const { clusterId, caPem, certificatePem, keyPem } = member;
+  const signal = AbortSignal.timeout(timeoutMs);
   return new Promise((resolve, reject) => {
     const outgoing = request(
       {
@@ -37,6 +38,7 @@ export function askAgent(
         path,
         method: body === undefined ? 'GET' : 'POST',
         agent,
+        signal,
         servername: nodeServerName(machineId, clusterId),
         ca: caPem,
         cert: certificatePem,
@@ -60,9 +62,7 @@ export function askAgent(
         });
       },
     );
-    // The request option `signal` stays attached to the socket, and would abort a later request on it.
-    const timer = setTimeout(() => outgoing.destroy(new Error(`no answer in ${timeoutMs} ms`)), timeoutMs).unref();
-    outgoing.on('error', reject).on('close', () => clearTimeout(timer));
+    outgoing.on('error', (error) => reject(signal.aborted ? new Error(`no answer in ${timeoutMs} ms`) : error));
     outgoing.end(body === undefined ? undefined : JSON.stringify(body));
   });
 }
