@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { chmod, chown, rename, rm } from 'node:fs/promises';
 
-/** The maximum number of waiting connections per site. nginx would not open this many anyway. */
+/** The maximum number of waiting connections per socket. nginx would not open this many anyway. */
 const MAX_CONNECTIONS = 4096;
 
-/** Who may connect to a site's socket: nginx as its owner, and the site's Apache through its group. */
+/** Who may connect to a waiting socket, such as nginx as its owner and a site's Apache through its group. */
 interface SocketOwner {
   readonly uid: number;
   readonly gid: number;
@@ -17,42 +17,43 @@ interface Listener {
 }
 
 /**
- * Holds PHP requests while their site is paused. nginx passes them to a socket here, and they are forwarded to the
- * site's PHP pool as soon as it resumes. No request is rejected or sent twice. `StoreDetour` does the same for a store.
+ * Holds the requests for programs that are stopped, such as the PHP pool of a paused site or the nginx of a store. nginx
+ * passes them to a socket here, and they are forwarded as soon as the program is back. No request is rejected or sent
+ * twice. A program's two sockets have the same name.
  */
 export class WaitingRoom {
   private readonly listeners = new Map<string, Listener>();
 
-  /** `folder` holds the waiting sockets. `programs` is the directory with the PHP-FPM sockets. */
+  /** `folder` holds the waiting sockets. `programs` is the directory with the programs' own sockets. */
   constructor(
     private readonly folder: string,
     private readonly programs: string,
   ) {}
 
-  /** Starts accepting and holding requests for these sites. */
-  async open(users: readonly string[], ownerOf: (user: string) => SocketOwner): Promise<void> {
-    for (const user of users) {
-      if (!this.listeners.has(user)) this.listeners.set(user, await this.listenFor(user));
-      const { uid, gid } = ownerOf(user);
-      await chown(this.pathOf(user), uid, gid);
-      await chmod(this.pathOf(user), 0o660);
+  /** Starts accepting and holding requests for these programs. */
+  async open(names: readonly string[], ownerOf: (name: string) => SocketOwner): Promise<void> {
+    for (const name of names) {
+      if (!this.listeners.has(name)) this.listeners.set(name, await this.listenFor(name));
+      const { uid, gid } = ownerOf(name);
+      await chown(this.pathOf(name), uid, gid);
+      await chmod(this.pathOf(name), 0o660);
     }
   }
 
-  /** Forwards the waiting requests of all sites except these to PHP-FPM, and closes their sockets. */
-  async keep(users: readonly string[]): Promise<void> {
-    for (const [user, listener] of this.listeners) {
-      if (users.includes(user)) continue;
-      this.listeners.delete(user);
-      for (const visitor of listener.waiting) this.forward(visitor, user);
+  /** Forwards the waiting requests of all programs except these, and closes their sockets. */
+  async keep(names: readonly string[]): Promise<void> {
+    for (const [name, listener] of this.listeners) {
+      if (names.includes(name)) continue;
+      this.listeners.delete(name);
+      for (const visitor of listener.waiting) this.forward(visitor, name);
       // Also forward a connection that arrives at this very moment.
-      listener.server.removeAllListeners('connection').on('connection', (visitor) => this.forward(visitor, user));
+      listener.server.removeAllListeners('connection').on('connection', (visitor) => this.forward(visitor, name));
       listener.server.close();
-      await rm(this.pathOf(user), { force: true });
+      await rm(this.pathOf(name), { force: true });
     }
   }
 
-  private async listenFor(user: string): Promise<Listener> {
+  private async listenFor(name: string): Promise<Listener> {
     const waiting = new Set<Socket>();
     const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, (visitor) => {
       waiting.add(visitor);
@@ -64,20 +65,20 @@ export class WaitingRoom {
     await new Promise<void>((resolve, reject) => {
       server.on('error', reject).listen(path, resolve);
     });
-    await rename(path, this.pathOf(user));
+    await rename(path, this.pathOf(name));
     server.unref();
     return { server, waiting };
   }
 
-  private forward(visitor: Socket, user: string): void {
-    const program = connect({ path: `${this.programs}/${user}.sock`, allowHalfOpen: true });
+  private forward(visitor: Socket, name: string): void {
+    const program = connect({ path: `${this.programs}/${name}.sock`, allowHalfOpen: true });
     program.on('error', () => visitor.destroy());
     program.pipe(visitor);
     visitor.pipe(program);
     visitor.once('close', () => program.destroy());
   }
 
-  private pathOf(user: string): string {
-    return `${this.folder}/${user}.sock`;
+  private pathOf(name: string): string {
+    return `${this.folder}/${name}.sock`;
   }
 }
