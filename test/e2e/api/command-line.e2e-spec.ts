@@ -101,6 +101,21 @@ describe('the command line', () => {
     });
   });
 
+  it('keeps the health checks when only their settings are given', async () => {
+    const http = (settings: object) => ({ spec: { health: { checks: [{ kind: 'http', ...settings }] } } });
+    await done('services add tuned tcp/192.0.2.80:8080 --template http --fall 4 --wait');
+    expect(await json('services show tuned')).toMatchObject(http({ fall: 4 }));
+    await done('services update tuned --check-timeout 1500 --wait');
+    await done('services update tuned --on-failure remove --wait');
+    expect(await json('services show tuned')).toMatchObject(http({ fall: 4, timeoutMs: 1500 }));
+    await done('policies add pages --check http');
+    await done('policies update pages --rise 4');
+    await done('services add inheriting tcp/192.0.2.80:8081 --policy pages --fall 5 --wait');
+    expect(await json('services show inheriting')).toMatchObject(http({ rise: 4, fall: 5 }));
+    await done('services remove tuned inheriting --yes --wait');
+    await done('policies remove pages --yes');
+  });
+
   it('changes nothing in a dry run', async () => {
     const { status, err } = await directorate(words('services remove shop --dry-run'));
     expect({ status, err }).toEqual({ status: 0, err: 'Nothing was changed.\n' });

@@ -6,7 +6,8 @@ import { commaList, wholeNumber } from '../../options.js';
 import { safeText, type Column } from '../../output/table.js';
 import type { Session, SessionOf } from '../../session.js';
 import { nodeIdOf } from '../nodes/nodes.js';
-import { asServiceSettings, nameOfService, serviceSettings, type ServiceOptions } from './service-options.js';
+import { newServiceSettings } from './new-service-settings.js';
+import { asServiceSettings, nameOfService, type ServiceOptions } from './service-options.js';
 
 type Trial = Schemas['CheckTrialView'];
 type Tried = Schemas['TriedServerView'];
@@ -63,7 +64,7 @@ export function addCheckTrials(noun: Command, sessionOf: SessionOf): void {
       const answer = await session.api.POST('/api/v1/check-trials', {
         params: { header: idempotent() },
         body: {
-          spec: { ...place, ...serviceSettings(options) },
+          spec: { ...place, ...(await newServiceSettings(session, options)) },
           realServers: await serversOf(session, options),
           // The cast is safe because the API validates the value.
           ...(template === undefined ? {} : { template: template as Schemas['ServiceTemplateName'] }),

@@ -6,6 +6,7 @@ import { forEachOf } from '../../each.js';
 import { asList } from '../../options.js';
 import type { Column } from '../../output/table.js';
 import type { Session, SessionOf } from '../../session.js';
+import type { Check } from './check-options.js';
 import { asServiceSettings, serviceSettings, type ServiceOptions } from './service-options.js';
 
 type Policy = Schemas['PolicyView'];
@@ -38,7 +39,7 @@ export function addPolicies(program: Command, sessionOf: SessionOf): void {
     .description('list the policies and the services that use them')
     .action(async (options: ListOptions, command: Command) => {
       const session = sessionOf(command);
-      session.printer.list(await listAll(pageOf(session), options), COLUMNS);
+      session.printer.list(await listAll(policyPages(session), options), COLUMNS);
     });
 
   noun
@@ -67,7 +68,7 @@ export function addPolicies(program: Command, sessionOf: SessionOf): void {
       const { body, etag } = await policyOf(session, name);
       const answer = await session.api.PATCH('/api/v1/policies/{id}', {
         params: { path: { id: body.id }, header: { 'If-Match': etag }, query: controlledQuery(options) },
-        body: { spec: specOf(options) },
+        body: { spec: specOf(options, body.spec.health?.checks) },
       });
       await reportChange(session, unwrap(answer).body, options);
     });
@@ -103,8 +104,11 @@ const asPolicy = (command: Command): Command =>
     .option('--method <name>', 'forwarding method for new servers: direct-routing, masquerading or tunneling')
     .option('--description <text>', 'a one-line description');
 
-function specOf({ method, description, ...options }: PolicyOptions): Schemas['PolicySpecPatch'] {
-  const { scheduler, schedulerFlags, persistence, health, pool } = serviceSettings(options);
+function specOf(
+  { method, description, ...options }: PolicyOptions,
+  presentChecks?: readonly Check[],
+): Schemas['PolicySpecPatch'] {
+  const { scheduler, schedulerFlags, persistence, health, pool } = serviceSettings(options, presentChecks);
   return {
     ...(scheduler === undefined ? {} : { scheduler }),
     ...(schedulerFlags === undefined ? {} : { schedulerFlags }),
@@ -116,9 +120,10 @@ function specOf({ method, description, ...options }: PolicyOptions): Schemas['Po
   };
 }
 
-const pageOf = (session: Session) => (query: ListQuery) => session.api.GET('/api/v1/policies', { params: { query } });
+export const policyPages = (session: Session) => (query: ListQuery) =>
+  session.api.GET('/api/v1/policies', { params: { query } });
 
 async function policyOf(session: Session, name: string): Promise<{ body: Policy; etag: string }> {
-  const id = await idOf('policy', name, pageOf(session));
+  const id = await idOf('policy', name, policyPages(session));
   return unwrap(await session.api.GET('/api/v1/policies/{id}', { params: { path: { id } } }));
 }

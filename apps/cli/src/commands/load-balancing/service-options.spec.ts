@@ -46,6 +46,15 @@ describe(serviceSettings.name, () => {
     });
   });
 
+  it('changes each present check, unless the option is a port', () => {
+    const present = [{ kind: 'tcp', expect: '^SSH-' } as const, { kind: 'http', port: 80 } as const];
+    expect(serviceSettings({ checkTimeout: 3000 }, present).health?.checks).toEqual([
+      { kind: 'tcp', expect: '^SSH-', timeoutMs: 3000 },
+      { kind: 'http', port: 80, timeoutMs: 3000 },
+    ]);
+    expect(() => serviceSettings({ checkPort: 22 }, present)).toThrow(/several health checks/);
+  });
+
   it('accepts complete checks as JSON, and options for policy, directors and pool', () => {
     const checkSpec = ['{"kind":"http","target":"/up"}', '{"kind":"icmp","name":"ping"}'];
     expect(serviceSettings({ checkSpec }).health).toEqual({

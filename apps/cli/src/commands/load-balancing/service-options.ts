@@ -2,22 +2,16 @@ import { Option, type Command } from 'commander';
 import type { Schemas } from '#libs/api-client';
 import { UsageError } from '../../exit-codes.js';
 import { commaList, wholeNumber } from '../../options.js';
+import { changeChecks, type Check, type CheckOptions } from './check-options.js';
 
 /** The settings of a virtual service on the command line. */
-export interface ServiceOptions {
+export interface ServiceOptions extends CheckOptions {
   readonly scheduler?: Schemas['Scheduler'];
   readonly schedulerFlags?: string[];
   readonly persistence?: string;
   readonly persistencePrefix?: number;
   readonly onePacket?: boolean;
-  readonly check?: string;
-  readonly checkPort?: number;
-  readonly checkInterval?: number;
-  readonly checkTimeout?: number;
-  readonly rise?: number;
-  readonly fall?: number;
   readonly onFailure?: 'auto' | 'quiesce' | 'remove';
-  readonly checkSpec?: string[];
   readonly policy?: string;
   readonly directors?: string[];
   readonly quorum?: number;
@@ -109,8 +103,11 @@ export function nameOfService(text: string): Schemas['VirtualServiceSpec'] {
 }
 
 /** Builds a patch from the options that were given, so that all other settings are kept. */
-export function serviceSettings(options: ServiceOptions): Schemas['VirtualServiceSpecPatch'] {
-  const health = healthOf(options);
+export function serviceSettings(
+  options: ServiceOptions,
+  presentChecks: readonly Check[] = [],
+): Schemas['VirtualServiceSpecPatch'] {
+  const health = healthOf(options, presentChecks);
   return {
     ...(options.scheduler === undefined ? {} : { scheduler: options.scheduler }),
     // The cast is safe because the API validates the value.
@@ -151,28 +148,9 @@ function poolOf({ quorum, slowStart }: ServiceOptions): { pool?: Schemas['PoolPo
   };
 }
 
-export function checkSpecOf(text: string): Schemas['HealthCheckSpec'] {
-  try {
-    // The API validates the check and names unknown fields.
-    return JSON.parse(text) as Schemas['HealthCheckSpec'];
-  } catch {
-    throw new UsageError(`--check-spec expects JSON, such as {"kind":"icmp"}, not ${JSON.stringify(text)}.`);
-  }
-}
-
-function healthOf(options: ServiceOptions): Schemas['ServiceHealthSpec'] | null {
-  const { check, checkPort, checkInterval, checkTimeout, rise, fall, onFailure } = options;
-  const settings = {
-    ...(checkPort === undefined ? {} : { port: checkPort }),
-    ...(checkInterval === undefined ? {} : { intervalMs: checkInterval }),
-    ...(checkTimeout === undefined ? {} : { timeoutMs: checkTimeout }),
-    ...(rise === undefined ? {} : { rise }),
-    ...(fall === undefined ? {} : { fall }),
-  };
-  const failure = onFailure === undefined ? {} : { onFailure };
-  if (options.checkSpec !== undefined) return { checks: options.checkSpec.map(checkSpecOf), ...failure };
-  if (check === 'none') return { checks: [], ...failure };
-  if (check === undefined && Object.keys({ ...settings, ...failure }).length === 0) return null;
-  // The cast is safe because the API validates the value.
-  return { checks: [{ kind: check ?? 'tcp', ...settings } as Schemas['HealthCheckSpec']], ...failure };
+function healthOf(options: ServiceOptions, present: readonly Check[]): Schemas['ServiceHealthSpec'] | null {
+  const { onFailure } = options;
+  const checks = changeChecks(options, present);
+  if (onFailure === undefined) return checks === undefined ? null : { checks };
+  return { checks: checks ?? (present.length > 0 ? [...present] : [{ kind: 'tcp' }]), onFailure };
 }

@@ -11,6 +11,7 @@ import { addCheckTrials } from './check-trials.js';
 import { asDrainFirst, assertNoDrainOptions, drainThenDelete, type DrainFirstOptions } from './drain-first.js';
 import { addServiceDiagnostics } from './service-diagnostics.js';
 import { serviceOf, servicePages } from './find-service.js';
+import { newServiceSettings } from './new-service-settings.js';
 import {
   asPorts,
   asServiceSettings,
@@ -76,11 +77,12 @@ export function addVirtualServices(program: Command, sessionOf: SessionOf): void
       const { template, createAddress, ports } = options;
       const isPlace = !service.includes('/') && (template !== undefined || ports !== undefined);
       const place = isPlace ? placeOf(service) : nameOfService(service);
+      const settings = await newServiceSettings(session, options);
       const answer = await session.api.POST('/api/v1/virtual-services', {
         params: { header: idempotent(), query: controlledQuery(options) },
         body: {
           name,
-          spec: { ...place, ...(ports === undefined ? {} : { ports }), ...serviceSettings(options) },
+          spec: { ...place, ...(ports === undefined ? {} : { ports }), ...settings },
           // The cast is safe because the API validates the value.
           ...(template === undefined ? {} : { template: template as Schemas['ServiceTemplateName'] }),
           ...(createAddress === true ? { createAddress } : {}),
@@ -102,7 +104,7 @@ export function addVirtualServices(program: Command, sessionOf: SessionOf): void
       const answer = await session.api.PATCH('/api/v1/virtual-services/{id}', {
         params: { path: { id: body.id }, header: { 'If-Match': etag }, query: controlledQuery(options) },
         body: {
-          spec: { ...place, ...serviceSettings(options) },
+          spec: { ...place, ...serviceSettings(options, body.spec.health.checks) },
           ...(options.createAddress === true ? { createAddress: true } : {}),
           ...(options.rename === undefined ? {} : { name: options.rename }),
         },
