@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { parseAllDocuments } from 'yaml';
+import type { Schemas } from '#libs/api-client';
 import { readManagerConfig } from '#libs/config';
 import { freePort } from '#libs/testing';
 import { readHead } from '../../../apps/manager/src/manager-backup/file/backup-head.js';
@@ -19,6 +20,17 @@ import { eventually } from '../harness/eventually.js';
 import { TestManager } from '../harness/manager.js';
 import { runCli } from './command-line.js';
 import { ENVIRONMENT, programPath, Release, releasesWith, LAST_RELEASE, readLastInterface } from './release.js';
+
+/** The releases created the services for upload accounts with a timeout of one second, where it is three today. */
+async function restoreGreetingTimeouts(manager: TestManager, release: Release): Promise<void> {
+  const { body } = await manager.stranger().with(release.facts.token).get('/virtual-services');
+  for (const { name, tags, spec } of (body as { items: Schemas['VirtualServiceView'][] }).items) {
+    if (!tags.includes('for:upload-accounts')) continue;
+    expect(spec.health.checks.map(({ timeoutMs }) => timeoutMs)).toEqual([3000, 1000]);
+    const updated = await runCli(manager, release, ['services', 'update', name, '--check-timeout', '1000']);
+    expect(updated.status, updated.err).toBe(0);
+  }
+}
 
 describe.each(releasesWith('manager.backup'))('a backup of release %s, restored over a new installation', (name) => {
   let release: Release;
@@ -123,6 +135,7 @@ describe.each(releasesWith('manager.backup'))('a backup of release %s, restored 
     expect(differs.status, differs.err).toBe(9);
     const applied = await runCli(manager, release, ['apply', '-f', release.pathOf('cluster.yaml'), '--yes']);
     expect(applied.status, applied.err).toBe(0);
+    await restoreGreetingTimeouts(manager, release);
     await expectExportedCluster();
   });
 });

@@ -24,6 +24,8 @@ const TAG = 'for:upload-accounts';
 const HTTP_PORT = 80;
 /** Parallel transfers then see each other's files at once, and wrong passwords add up on one node. */
 const PERSISTENCE_SECONDS = 600;
+/** The servers start a process before they greet, which takes a while on a busy node. */
+const GREETING_MS = 3000;
 
 interface Need {
   readonly address: string;
@@ -103,9 +105,10 @@ function specOf({ address, protocol }: Need): VirtualServiceSpec {
       protocol: 'tcp',
       port,
       persistence,
-      health: { checks: [{ kind: 'tcp', expect: '^SSH-' }, page] },
+      health: { checks: [{ kind: 'tcp', expect: '^SSH-', timeoutMs: GREETING_MS }, page] },
     };
   }
   const ports = [`tcp/${port}`, `tcp/${FTPS_PASSIVE_PORTS.from}-${FTPS_PASSIVE_PORTS.to}`];
-  return { address, kind: 'ports', ports, persistence, health: { checks: [{ kind: 'ftp', port }, page] } };
+  const checks = [{ kind: 'ftp' as const, port, timeoutMs: GREETING_MS }, page];
+  return { address, kind: 'ports', ports, persistence, health: { checks } };
 }
