@@ -33,7 +33,9 @@ async function startCluster(trials: readonly Trial[]): Promise<Experiment> {
     ? await WholeCluster.resume(grounds)
     : await installCluster(grounds, say, former?.packages);
   if (former !== undefined) cluster.cliProgram = former.cliProgram;
-  await setUpCluster(cluster, say);
+  const failedWrites = await setUpCluster(cluster, say);
+  if (former === undefined && failedWrites.length > 0)
+    runner.addFailure('the pairing', new Error(`Writes failed:\n${failedWrites.join('\n')}`));
   return new Experiment(cluster, await Clients.start(cluster), say);
 }
 

@@ -49,12 +49,15 @@ export async function keepWriting(writer: Writer, signal: AbortSignal, patienceM
   return Promise.all(attempts);
 }
 
-/** Checks that the site loses nothing that it confirms during `work`. The site must be serving before and afterwards. */
+/**
+ * Checks that the site loses nothing that it confirms during `work`, and returns the failed writes. The site must be
+ * serving before and afterwards.
+ */
 export async function writeDuring(
   work: () => Promise<unknown>,
   say: (line: string) => void,
   writers = SITE_WRITERS,
-): Promise<void> {
+): Promise<string[]> {
   const createTable = (): Promise<boolean> => expectPage('/install.php', 'done').then(() => true);
   await eventually('the site to reach its database', RECOVERY_MS, createTable, 3000);
   const [finished, fromMs] = [new AbortController(), Date.now()];
@@ -70,4 +73,7 @@ export async function writeDuring(
     expect(confirmed.length > 0, `The site confirmed no ${writer.title}. The first failure: ${attempts[0]?.failure}`);
     expectEqual(compareStored(confirmed, await writer.listStored()), { lost: [], doubled: [] }, `the ${writer.title}`);
   }
+  return (await results)
+    .flatMap(({ attempts }) => attempts.filter(({ failure }) => failure !== null))
+    .map(({ kind, fromMs, failure }) => `${kind} at ${new Date(fromMs).toISOString()}: ${failure}`);
 }

@@ -11,7 +11,7 @@ import { readFinishedSteps, runSteps, type Steps } from './steps.js';
 const ALL_ROLES = 'director,storage,sms,app-server,dns,mail';
 export const WAIT = `--wait ${RECOVERY_MS / 1000}`;
 const MAKE_HIGHLY_AVAILABLE = 'Make it highly available while a visitor writes';
-const STEPS: Steps = {
+const listSteps = (failedWrites: string[]): Steps => ({
   'Let the first server host sites': ({ servers: [first] }) =>
     first.run(`directorate-setup --yes --hosting ${VIRTUAL_IP} --store-size 256M`),
   'Add a site': (cluster) => cluster.cli(`sites add ${SITE.domain} --user ${SITE.name} --quota 100M --wait`),
@@ -19,7 +19,8 @@ const STEPS: Steps = {
   'Publish the site': publishSite,
   "Slow the site's health checks down": slowHealthChecks,
   'Obtain a certificate': (cluster) => obtainCertificate(cluster),
-  [MAKE_HIGHLY_AVAILABLE]: (cluster, say) => writeDuring(() => makeHighlyAvailable(cluster), say),
+  [MAKE_HIGHLY_AVAILABLE]: async (cluster, say) =>
+    failedWrites.push(...(await writeDuring(() => makeHighlyAvailable(cluster), say))),
   'Give both servers all roles': addRoles,
   'Balance the SMS gateways': balanceGateways,
   'Give the site a DNS zone': addZone,
@@ -28,13 +29,15 @@ const STEPS: Steps = {
   // With so few visitors, the connections that a failed server leaves behind would keep wlc away from it for minutes.
   'Send visitors to the servers in turn': (cluster) =>
     cluster.cli(`services update ${WEB_SERVICE} --scheduler rr ${WAIT}`),
-};
+});
 
-/** Configures the cluster with the commands of the manual. */
-export async function setUpCluster(cluster: WholeCluster, say: (line: string) => void): Promise<void> {
+/** Configures the cluster with the commands of the manual. Returns the writes that failed during the pairing. */
+export async function setUpCluster(cluster: WholeCluster, say: (line: string) => void): Promise<string[]> {
   const finished = await readFinishedSteps(cluster);
   if (!finished.includes(MAKE_HIGHLY_AVAILABLE)) cluster.managerAddress = cluster.servers[0].address;
-  await runSteps(cluster, STEPS, say);
+  const failedWrites: string[] = [];
+  await runSteps(cluster, listSteps(failedWrites), say);
+  return failedWrites;
 }
 
 async function addRoles(cluster: WholeCluster): Promise<void> {

@@ -1,5 +1,5 @@
 import type { Schemas } from '#libs/api-client';
-import { eventually, sleep } from '../../../lab/src/checks/expect.js';
+import { eventually } from '../../../lab/src/checks/expect.js';
 import type { Machine } from '../../../lab/src/install/machine.js';
 import { measurePause, type Pause } from '../checks/pause.js';
 import type { ClientKind } from '../clients/attempt.js';
@@ -8,12 +8,12 @@ import { FURTHER_STEPS } from '../cluster/light-cluster.js';
 import { runSteps } from '../cluster/steps.js';
 import type { Experiment, Trial } from './experiment.js';
 import { CLIENT_GROUPS, recordFigure, type Victim } from './figures.js';
+import { cutPowerSoon } from './timed-cut.js';
 
 const REQUEST_EVERY_MS = 100;
-/** An SFTP login keeps such a server busy for most of a second. */
-const LOGIN_EVERY_MS = 1500;
-/** The requests of this time before a cut show how long each kind usually takes. */
-const LEAD_MS = 4000;
+/** These start processes, and keep such a server busy for most of a second. */
+const HEAVY_KINDS: readonly ClientKind[] = ['upload', 'mail'];
+const HEAVY_EVERY_MS = 1500;
 /** A pause has ended if no request is disturbed for this long. It outlasts the writer's rest from a slow standby. */
 const CALM_MS = 12_000;
 
@@ -28,12 +28,13 @@ async function measureCut(
   kinds: readonly ClientKind[],
 ): Promise<Map<ClientKind, Pause>> {
   const [end, fromMs] = [new AbortController(), Date.now()];
-  const stream = clients.stream(kinds, kinds.includes('upload') ? LOGIN_EVERY_MS : REQUEST_EVERY_MS, end.signal);
-  // The random part keeps the cuts out of step with the cluster's timers.
-  await sleep(LEAD_MS + Math.random() * 2000);
-  const cutMs = Date.now();
-  clients.log({ kind: 'event', title: `${server.name} loses power` });
-  await server.cutPower();
+  const everyMs = kinds.some((kind) => HEAVY_KINDS.includes(kind)) ? HEAVY_EVERY_MS : REQUEST_EVERY_MS;
+  const stream = clients.stream(kinds, everyMs, end.signal);
+  const isServed = (kind: ClientKind): boolean =>
+    clients.attempts.some((one) => one.kind === kind && one.fromMs >= fromMs && one.failure === null);
+  await eventually('the first answers', RECOVERY_MS, () => Promise.resolve(kinds.every(isServed)));
+  const cutMs = await cutPowerSoon(server);
+  clients.log({ kind: 'event', title: `${server.name} has lost power` });
   const measure = (kind: ClientKind, untilMs = Infinity): Pause | null => {
     const attempts = [...clients.attempts, ...clients.listUnanswered()];
     const own = attempts.filter((one) => one.kind === kind && one.fromMs >= fromMs && one.fromMs < untilMs);
@@ -64,7 +65,7 @@ export async function gatherRoles(cluster: WholeCluster): Promise<Machine> {
   return holder;
 }
 
-async function printSteps({ cluster, say }: Experiment, sinceMs: number): Promise<void> {
+export async function printSteps({ cluster, say }: Experiment, sinceMs: number): Promise<void> {
   const { items } = await cluster.api.get<{ items: Schemas['RoleSwitchView'][] }>('/redundancy/switches?limit=20');
   for (const { roleName, steps } of items.filter(({ at }) => Date.parse(at) > sinceMs)) {
     if (steps !== undefined) say(`    ${roleName}: ${steps.map(({ title, ms }) => `${title} ${ms} ms`).join('; ')}`);

@@ -1,14 +1,14 @@
-import { expect, sleep } from '../../../lab/src/checks/expect.js';
+import { expect } from '../../../lab/src/checks/expect.js';
 import type { Machine } from '../../../lab/src/install/machine.js';
 import { measurePause } from '../checks/pause.js';
 import { MOUNT_POINT, PacemakerPair } from '../pacemaker/pacemaker-pair.js';
 import type { Experiment, Trial } from './experiment.js';
 import { recordFigure } from './figures.js';
-import { gatherRoles } from './power-cut-times.js';
+import { gatherRoles, printSteps } from './power-cut-times.js';
 import { SITE_DIRECTORY } from './site-user.js';
 import { prepareWrites } from './store-writes.js';
+import { cutPowerSoon } from './timed-cut.js';
 
-const LEAD_MS = 5000;
 /** The writes go on for this long, so that they outlast the pause. */
 const SECONDS = { directorate: 25, pacemaker: 50 } as const;
 
@@ -18,15 +18,8 @@ async function measureCut(
   [holder, survivor]: readonly [Machine, Machine],
   directory: string,
 ): Promise<void> {
-  const cutPower = async (): Promise<number> => {
-    // The random part keeps the cuts out of step with the cluster's timers.
-    await sleep(LEAD_MS + Math.random() * 2000);
-    const cutMs = Date.now();
-    await holder.cutPower();
-    return cutMs;
-  };
   const write = await prepareWrites(survivor, directory, SECONDS[product]);
-  const [writes, cutMs] = await Promise.all([write(), cutPower()]);
+  const [writes, cutMs] = await Promise.all([write(), cutPowerSoon(holder)]);
   const pause = measurePause(writes, cutMs);
   if (pause === null) throw new Error(`The writes on ${survivor.name} did not recover.`);
   const [newSeconds, waitingSeconds] = [pause.newMs / 1000, pause.waitingMs / 1000];
@@ -45,10 +38,11 @@ export const storePause: Trial = {
     const { cluster, clients, say } = experiment;
     await experiment.withoutClients(async () => {
       for (let round = 0; round < cuts; round += 1) {
-        const holder = await gatherRoles(cluster);
+        const [holder, fromMs] = [await gatherRoles(cluster), Date.now()];
         await measureCut(experiment, 'directorate', [holder, cluster.otherServer(holder)], SITE_DIRECTORY);
         await holder.boot();
         await cluster.untilProtected();
+        await printSteps(experiment, fromMs);
       }
     });
     clients.stop();
