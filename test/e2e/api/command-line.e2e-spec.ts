@@ -112,8 +112,8 @@ describe('the command line', () => {
     await done('policies update pages --rise 4');
     await done('services add inheriting tcp/192.0.2.80:8081 --policy pages --fall 5 --wait');
     expect(await json('services show inheriting')).toMatchObject(http({ rise: 4, fall: 5 }));
-    await done('services remove tuned inheriting --yes --wait');
-    await done('policies remove pages --yes');
+    await done('services remove tuned inheriting --wait');
+    await done('policies remove pages');
   });
 
   it('changes nothing in a dry run', async () => {

@@ -23,6 +23,8 @@ import { ENVIRONMENT, programPath, Release, releasesWith, LAST_RELEASE, readLast
 
 /** The releases created the services for upload accounts with a timeout of one second, where it is three today. */
 async function restoreGreetingTimeouts(manager: TestManager, release: Release): Promise<void> {
+  // The documents of some releases make a risky change, which blocks further ones until it is confirmed.
+  await runCli(manager, release, ['revisions', 'confirm', '1']);
   const { body } = await manager.stranger().with(release.facts.token).get('/virtual-services');
   for (const { name, tags, spec } of (body as { items: Schemas['VirtualServiceView'][] }).items) {
     if (!tags.includes('for:upload-accounts')) continue;
