@@ -192,7 +192,7 @@ export class Preparations {
     return fitting ?? null;
   }
 
-  private activeDirectorOf(service: ViewedVirtualService): ViewedMachine | null {
+  activeDirectorOf(service: ViewedVirtualService): ViewedMachine | null {
     const known = this.activeDirectors.get(service.id);
     if (known !== undefined) return known;
     const activeDirector = activeDirectorOfService(service, this.view);

@@ -331,6 +331,16 @@ describe('a node', () => {
     expect(story.weights()).toEqual([0, 3]);
   });
 
+  it('that holds the virtual IP keeps its traffic while it prepares for director failover', () => {
+    const story = new Story();
+    const both = { ...director, roles: ['director', 'app-server'] as const };
+    story.publish({ machines: [both, second], virtualServices: [service([server(both)])] });
+    story.settle().publish({ floatingAddresses: new Set([VIP]) });
+    expect([story.waiting, story.weights(), story.weights(second)]).toEqual([['D arriving'], [3], [3]]);
+    story.fail(both);
+    expect(story.weights(second)).toEqual([0]);
+  });
+
   it('that starts to hold the virtual IP drops its hidden copy of the address', () => {
     const story = new Story();
     const both = machine('E', { name: 'second', roles: ['director', 'app-server'] });

@@ -119,10 +119,7 @@ export class ServedServices {
     const former = formerService?.realServers.find(({ id }) => id === server.id);
     if (former !== undefined && takesVisitors(former)) {
       if (isDeepStrictEqual(wayOf(former), wayOf(server))) {
-        // If another program sets the firewall mark, the manager does not know which virtual IPs the service uses. The
-        // server may not need a newly added virtual IP at all, so it keeps its traffic while its node sets that address
-        // up.
-        if (isForeignMark(service) && !this.hasFailed(service, target)) return { server, awaited: null };
+        if (this.worksMeanwhile(service, target) && !this.hasFailed(service, target)) return { server, awaited: null };
       } else if (
         // While the node prepares for a new forwarding method, the server is kept on its old method. A change to
         // masquerading is the exception: the node then routes its replies through the director, which forwards them
@@ -134,6 +131,15 @@ export class ServedServices {
       }
     }
     return { server: { ...server, config: { ...server.config, weight: 0 } }, awaited };
+  }
+
+  /**
+   * Whether a server that already has traffic can keep it while its node adds to its setup. The active director needs
+   * that setup only after a failover. If another program sets the firewall mark, the manager does not know which virtual
+   * IPs the service uses, and the server may not need a new one at all.
+   */
+  private worksMeanwhile(service: ViewedVirtualService, { machine }: Target): boolean {
+    return this.preparations.activeDirectorOf(service)?.id === machine.id || isForeignMark(service);
   }
 
   private serveSorry(
