@@ -42,8 +42,11 @@ const COLUMNS: readonly Column<Schemas['RoleSwitchView']>[] = [
   },
   { heading: t.epoch, value: ({ kind, epoch }) => (kind === 'virtual-ips' ? '–' : epoch) },
   { heading: t.gap, value: ({ gapMs }) => gapMs ?? -1, cell: (report) => <Gap report={report} /> },
-  { heading: t.kept, value: ({ connectionsKept }) => connectionsKept ?? t.unknown },
-  { heading: t.lost, value: ({ connectionsLost }) => connectionsLost ?? t.unknown },
+  {
+    heading: t.connections,
+    cell: ({ connectionsKept: kept, connectionsLost: lost }) =>
+      kept === null && lost === null ? t.unknown : `${kept ?? t.unknown} / ${lost ?? t.unknown}`,
+  },
 ];
 
 /** The High availability → Failover history page. */
