@@ -25,8 +25,8 @@ import { ENVIRONMENT, programPath, Release, releasesWith, LAST_RELEASE, readLast
 async function restoreGreetingTimeouts(manager: TestManager, release: Release): Promise<void> {
   // The documents of some releases make a risky change, which blocks further ones until it is confirmed.
   await runCli(manager, release, ['revisions', 'confirm', '1']);
-  const { body } = await manager.stranger().with(release.facts.token).get('/virtual-services');
-  for (const { name, tags, spec } of (body as { items: Schemas['VirtualServiceView'][] }).items) {
+  const answer = await manager.stranger().with(release.facts.token).get('/virtual-services');
+  for (const { name, tags, spec } of (answer.body as { items: Schemas['VirtualServiceView'][] }).items) {
     if (!tags.includes('for:upload-accounts')) continue;
     expect(spec.health.checks.map(({ timeoutMs }) => timeoutMs)).toEqual([3000, 1000]);
     const updated = await runCli(manager, release, ['services', 'update', name, '--check-timeout', '1000']);

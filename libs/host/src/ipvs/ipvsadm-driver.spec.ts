@@ -51,9 +51,10 @@ describe(IpvsadmDriver.name, () => {
   });
 
   it('says what to do where ipvsadm is not installed', async () => {
-    const runner = new SpawnRunner(() => {
+    const start = () => {
       throw Object.assign(new Error('spawn ipvsadm ENOENT'), { code: 'ENOENT' });
-    });
+    };
+    const runner = new SpawnRunner({ start, detach: start });
     await expect(new IpvsadmDriver(runner).table()).rejects.toThrow('apt install ipvsadm');
   });
 

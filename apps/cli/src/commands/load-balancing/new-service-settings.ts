@@ -20,8 +20,8 @@ export async function newServiceSettings(
 async function readInheritedChecks(session: Session, { template, policy }: Options): Promise<readonly Check[]> {
   if (template !== undefined) {
     const { items } = unwrap(await session.api.GET('/api/v1/service-templates')).body;
-    const checks = items.find(({ name }) => name === template)?.spec.health?.checks;
-    if (checks !== undefined) return checks;
+    const health = items.find(({ name }) => name === template)?.spec['health'] as { checks: Check[] } | undefined;
+    if (health !== undefined) return health.checks;
   }
   const { items } = await listAll(policyPages(session), {});
   const isDefault = policy === undefined || policy === 'default';
