@@ -23,11 +23,12 @@ export interface StartedProgram {
 }
 
 export interface DetachedStart {
+  /** Absolute path. */
   readonly program: string;
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly cwd: string;
-  /** Receives the standard output and error. */
+  /** The open file to which the program writes its standard output and error. */
   readonly logFd: number;
 }
 
@@ -53,7 +54,7 @@ export const BY_FORK: ProgramStarter = {
       child.on('error', reject);
       child.on('close', (code, signal) => resolve({ code, signal }));
     });
-    // A program that failed to start may have no streams.
+    // If the start has failed, Node.js may not have created the streams. Callers then get empty ones.
     const {
       stdin = new PassThrough(),
       stdout = new PassThrough(),

@@ -6,7 +6,7 @@ import { isOutdated } from './outdated.js';
 import { openLog } from './process-log.js';
 import { waitForSignalHandler } from './signal-handlers.js';
 import { cheapestStarter } from '../command/posix-spawn.js';
-import { signalGroup } from '../command/start-program.js';
+import { type DetachedStart, signalGroup } from '../command/start-program.js';
 
 /**
  * A process that keeps running when the current process exits. Its start time distinguishes it from a later process
@@ -18,12 +18,7 @@ export interface BackgroundProcess {
   readonly startTime: string;
 }
 
-export interface BackgroundStart {
-  /** Absolute path. */
-  readonly program: string;
-  readonly args: readonly string[];
-  readonly env: Readonly<Record<string, string>>;
-  readonly cwd: string;
+export interface BackgroundStart extends Omit<DetachedStart, 'logFd'> {
   /** Standard output and error are appended here. */
   readonly logFile: string;
   /**
