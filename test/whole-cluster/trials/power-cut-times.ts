@@ -11,7 +11,7 @@ import { CLIENT_GROUPS, recordFigure, type Victim } from './figures.js';
 import { cutPowerSoon } from './timed-cut.js';
 
 const REQUEST_EVERY_MS = 100;
-/** These start processes, and keep such a server busy for most of a second. */
+/** Each request of these kinds starts processes, which keep an emulated server busy for most of a second. */
 const HEAVY_KINDS: readonly ClientKind[] = ['upload', 'mail'];
 const HEAVY_EVERY_MS = 1500;
 /** A pause has ended if no request is disturbed for this long. It outlasts the writer's rest from a slow standby. */

@@ -5,7 +5,7 @@ import { chmod, chown, rename, rm } from 'node:fs/promises';
 /** The maximum number of waiting connections per socket. nginx would not open this many anyway. */
 const MAX_CONNECTIONS = 4096;
 
-/** Who may connect to a waiting socket, such as nginx as its owner and a site's Apache through its group. */
+/** The user and the group that may connect to a socket at which requests wait, such as nginx and a site's Apache. */
 interface SocketOwner {
   readonly uid: number;
   readonly gid: number;
@@ -19,12 +19,12 @@ interface Listener {
 /**
  * Holds the requests for programs that are stopped, such as the PHP pool of a paused site or the nginx of a store. nginx
  * passes them to a socket here, and they are forwarded as soon as the program is back. No request is rejected or sent
- * twice. A program's two sockets have the same name.
+ * twice.
  */
 export class WaitingRoom {
   private readonly listeners = new Map<string, Listener>();
 
-  /** `folder` holds the waiting sockets. `programs` is the directory with the programs' own sockets. */
+  /** Requests for the program NAME wait at `folder`/NAME.sock, and are later forwarded to `programs`/NAME.sock. */
   constructor(
     private readonly folder: string,
     private readonly programs: string,

@@ -7,7 +7,7 @@ import { isAgentUnit } from '../systemd/system-state.js';
 export const URGENT_SLICE = 'directorate.slice';
 
 const GROUPS = '/sys/fs/cgroup';
-/** Where the group cannot be used, the command still runs. */
+/** Moves the shell into the cgroup $0 with the weight $1, and runs the other arguments, even if the move has failed. */
 const JOIN =
   '{ mkdir -p "$0" && echo "$1" > "$0/cpu.weight" && echo 0 > "$0/cgroup.procs"; } 2>/dev/null; shift; exec "$@"';
 /** SCHED_OTHER with SCHED_RESET_ON_FORK, from sched(7). */
@@ -27,14 +27,15 @@ export function lowerPriority(group = isAgentUnit() ? `${GROUPS}/directorate-bac
 }
 
 /**
- * Gives all threads the raised priority of the main thread, which waits for them in every garbage collection. They have
- * lost it in the same way as the programs that this process starts, and those still do not get it.
+ * Gives all threads the raised priority of the main thread, which waits for them in every garbage collection. The
+ * agent's unit resets the priority of new programs, and Linux applies that to new threads too. Programs that these
+ * threads start still get the normal priority.
  */
 export async function raiseThreads(): Promise<void> {
   const niceness = getPriority();
   if (niceness >= 0) return;
   const libc = loadLibc();
-  // This call also creates the thread pool.
+  // The asynchronous readdir makes Node.js create its thread pool first, so those threads are listed too.
   for (const threadId of (await readdir('/proc/self/task')).map(Number)) {
     if (libc.sched_setscheduler(threadId, POLICY, new Uint8Array(4)) !== 0)
       throw systemError(libc.errno(), 'sched_setscheduler');

@@ -36,7 +36,7 @@ export function changeChecks(options: CheckOptions, present: readonly Check[]): 
 
 function parseCheck(text: string): Check {
   try {
-    // The API validates the check and names unknown fields.
+    // Only the syntax is checked here. The API rejects a check with wrong or unknown fields.
     return JSON.parse(text) as Check;
   } catch {
     throw new UsageError(`--check-spec expects JSON, such as {"kind":"icmp"}, not ${JSON.stringify(text)}.`);
