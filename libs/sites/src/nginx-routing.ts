@@ -45,14 +45,18 @@ export function renderRouting(
 /**
  * Each store has two upstreams. A reload closes the connections that are kept open, and nginx repeats only a request
  * that changes nothing. So other requests get a new connection.
+ *
+ * nginx repeats a request only with a server that it has not tried, so the socket is also listed as a backup. That
+ * entry spells the path differently, or nginx could pick another of the connections that have just been closed.
  */
 function renderStores(sites: readonly WebSite[], places: WebPlaces): string[] {
   const states = new Map(sites.map(({ store, storeState }) => [store, storeState]));
   const upstreams = [...states.keys()].flatMap((store) => {
     const detour = word(`${storeDetoursOf(places)}/${store}.sock`);
-    const servers = `server unix:${word(storeSocketOf(places, store))} max_fails=0; server unix:${detour} max_fails=0 backup;`;
+    const socket = word(storeSocketOf(places, store));
+    const servers = `server unix:${socket} max_fails=0; server unix:${detour} max_fails=0 backup;`;
     return [
-      `upstream ${upstreamOf(store)} { ${servers} keepalive 64; }`,
+      `upstream ${upstreamOf(store)} { ${servers} server unix:/.${socket} max_fails=0 backup; keepalive 64; }`,
       `upstream new_${upstreamOf(store)} { ${servers} }`,
     ];
   });

@@ -295,14 +295,18 @@ describe.skipIf(!canServe)('sites on a real nginx and PHP-FPM', () => {
     const visit = async (path: string): Promise<unknown[]> => {
       const answers = new Set<unknown>();
       while (!end.signal.aborted) {
-        answers.add(await get('shop.example', path).then(({ status }) => status, String));
-        await systemClock.sleep(10);
+        const requests = Array.from({ length: 8 }, () =>
+          get('shop.example', path).then(({ status }) => status, String),
+        );
+        for (const answer of await Promise.all(requests)) answers.add(answer);
       }
       return [...answers];
     };
     const visits = Promise.all(['/', '/style.css', HEALTH_PATH].map(visit));
     try {
-      for (const domain of ['fresh.example', 'renamed.example']) {
+      // Each change reloads the store's nginx, which closes the front's idle connections just as they may be reused.
+      const interim = Array.from({ length: 8 }, (_, index) => `interim-${index}.example`);
+      for (const domain of ['fresh.example', ...interim, 'renamed.example']) {
         expect((await serve(shop, plain, blog, { ...fresh, domains: [domain] })).failures).toEqual([]);
         await vi.waitFor(async () => expect((await get(domain)).body).toBe('fresh'), SOON);
       }
