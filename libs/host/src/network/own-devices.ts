@@ -4,6 +4,7 @@ import { type DeviceAddress, deviceOfLabel } from '#libs/net';
 import { loadLibc } from '../sockets/libc.js';
 import { NETLINK_ROUTE, NetlinkSocket } from '../sockets/netlink-socket.js';
 import { AF_INET, decodeAddressMessages, encodeAddressRequest, IFA, RTM_GETADDR } from './address-messages.js';
+import { trackNetworkChanges } from './network-news.js';
 
 const NO_HARDWARE = '00:00:00:00:00:00';
 const NLM_F_DUMP = 0x300;
@@ -13,8 +14,20 @@ export interface OwnAddress extends DeviceAddress {
   readonly mac: string | null;
 }
 
-/** Addresses of all devices that have a link, including loopback. Does not start a process. */
+const hasNetworkChanged = trackNetworkChanges();
+let lastRead: readonly OwnAddress[] | undefined;
+
+/**
+ * Addresses of all devices that have a link, including loopback. The agent asks several times a second, so they are
+ * only read again when the kernel has reported a change.
+ */
 export function ownAddresses(): OwnAddress[] {
+  if (hasNetworkChanged()) lastRead = undefined;
+  lastRead ??= readAddresses();
+  return [...lastRead];
+}
+
+function readAddresses(): OwnAddress[] {
   const addresses = Object.entries(networkInterfaces()).flatMap(([label, entries = []]) =>
     entries.map(({ address, cidr, mac }) => ({
       device: deviceOfLabel(label),
