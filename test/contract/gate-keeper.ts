@@ -5,7 +5,7 @@
  */
 import { createInterface } from 'node:readline';
 import { mock } from 'node:test';
-import { KernelGate, LinuxNetwork, SpawnRunner } from '#libs/host';
+import { KernelGate, LinuxNetwork, SpawnRunner, WatchedTables } from '#libs/host';
 import { roleMacOf } from '#libs/net';
 
 const [lifetimeMs, ...texts] = process.argv.slice(2);
@@ -25,6 +25,18 @@ async function renewQuietly(): Promise<void> {
     if ((await network.observe([])).addresses === before.addresses) return;
   }
   throw new Error('Every renewal made the gate read the network again.');
+}
+
+/** Events of the link may cause some listings. */
+async function renewWithoutListing(): Promise<void> {
+  const listings = mock.method(WatchedTables.prototype as unknown as { list(): unknown }, 'list');
+  for (let round = 1; round <= 50; round++) {
+    gate.open(addresses, 300_000);
+    await gate.repair();
+  }
+  const count = listings.mock.callCount();
+  listings.mock.restore();
+  if (count > 10) throw new Error(`The gate listed its tables ${count} times.`);
 }
 
 /** Leaves the gate as a pause of the machine would: its time is over by the wall clock, but not by the kernel's ticks. */
@@ -48,6 +60,7 @@ const ORDERS: Readonly<Record<string, (ms: number) => unknown>> = {
   repair: () => gate.repair(),
   withdraw: () => gate.withdraw(),
   'renew-quietly': renewQuietly,
+  'renew-without-listing': renewWithoutListing,
   announce: () => gate.announce(addresses),
   // Simulates a repeated announcement that arrives after the gate has closed.
   insist: () => Promise.allSettled(addresses.map((one) => network.announce({ ...one, device: 'eth0' }))),

@@ -11,6 +11,7 @@ const FORMER_MAC = '02:00:00:00:00:99';
 const OWN = ['10.97.0.2/24', 'fd97::2/64'];
 const PATIENCE = { timeout: 20_000 };
 const OPEN = 'open 300000';
+const FLUSH_TABLES = ['inet', 'arp', 'netdev'].map((family) => `flush table ${family} directorate_gate`).join(';');
 
 const within = async (namespace: string, ...argv: string[]): Promise<string> =>
   (await run('ip', ['netns', 'exec', namespace, ...argv])).stdout;
@@ -160,12 +161,23 @@ describe.skipIf(!(await canMakeNamespaces()))(KernelGate.name, { timeout: 60_000
 
   it.each([
     ['the ruleset', 'flush ruleset'],
-    ['its tables', ['inet', 'arp', 'netdev'].map((family) => `flush table ${family} directorate_gate`).join(';')],
+    ['its tables', FLUSH_TABLES],
   ])('comes back after a flush of %s', async (_what, command) => {
     await within(here, 'nft', command);
     expect(await answering()).toEqual(ALIASES);
     await keeper.tell('repair');
     expect(await answering()).toEqual([]);
+  });
+
+  it('notices a flush that is followed by a change of its own', async () => {
+    await keeper.tell('repair', 'repair');
+    await within(here, 'nft', FLUSH_TABLES);
+    await keeper.tell('shut', 'repair');
+    expect(await answering()).toEqual([]);
+  });
+
+  it('does not list its tables while it only renews its times', async () => {
+    await keeper.tell('renew-without-listing');
   });
 
   it('continues to serve after its table and an address were removed', async () => {

@@ -7,7 +7,7 @@ import { SITE_UIDS } from '#libs/domain';
 const INET = 'inet directorate_gate';
 const ARP = 'arp directorate_gate';
 const NETDEV = 'netdev directorate_gate';
-const TABLES = [INET, ARP, NETDEV];
+export const TABLES = [INET, ARP, NETDEV];
 
 /** The kernel counts in ticks of up to 10 ms, and an element with a timeout of zero ticks never expires. */
 const SHORTEST_MS = 20;
@@ -51,8 +51,6 @@ function dropIfShut(field: Field, condition = ''): string[] {
   ];
 }
 
-/** Run each on its own: nftables 1.0.6 fetches only one table for all list commands of a batch. */
-export const LIST_TABLES = TABLES.map((table) => `list table ${table}`);
 export const REMOVE_TABLES = TABLES.flatMap((table) => [`add table ${table}`, `delete table ${table}`]);
 
 const chainLines = (table: string, name: string, hook: string, rules: readonly string[]): string[] => [

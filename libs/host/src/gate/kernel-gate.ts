@@ -6,16 +6,16 @@ import { CarriedAddresses, type CarriedAddressesOptions } from './carried-addres
 import {
   deadlineLines,
   type GateDevice,
-  LIST_TABLES,
   openLines,
   type PlacedMac,
   REMOVE_TABLES,
   shutLines,
   tableLines,
+  TABLES,
   withoutDeadline,
 } from './gate-rules.js';
-import { type Nftables, openNftables } from './nftables.js';
 import { VirtualMacDevices } from './virtual-mac-devices.js';
+import { WatchedTables } from './watched-tables.js';
 
 /**
  * If writing the rules takes longer than this, the gates would stay open too long, so their timeouts are written again.
@@ -32,7 +32,7 @@ const namesOf = (addresses: readonly RoleAddress[]): string[] =>
  * out. Needs Linux 5.16.
  */
 export class KernelGate implements Gate {
-  private nftables: Nftables | undefined;
+  private readonly tables = new WatchedTables(TABLES, withoutDeadline);
   private guarded = new Set<string>();
   /**
    * The addresses to keep on the node's interfaces. Null until `carry` is called, so that addresses added by a previous
@@ -46,7 +46,7 @@ export class KernelGate implements Gate {
   private configured: readonly RoleAddress[] | null = null;
   private macs: readonly PlacedMac[] = [];
   private readonly openUntilMs = new Map<string, number>();
-  private written = { aim: '', listing: '' };
+  private writtenAim = '';
   private last: Promise<unknown> = Promise.resolve();
 
   /** `device` returns the interface to prefer if several are in the network of an address. */
@@ -62,7 +62,7 @@ export class KernelGate implements Gate {
       device,
       lifetimeMs,
       openForMs: (address) => this.remainingMs(address),
-      isGateIntact: () => this.written.listing === this.listing(),
+      isGateIntact: () => this.tables.isIntact(),
     });
   }
 
@@ -94,7 +94,7 @@ export class KernelGate implements Gate {
       // Remove the addresses while their rules still block them.
       await this.addresses.removeAllBut(this.guarded, wanted);
       for (const address of this.guarded) if (!wanted.has(address)) this.openUntilMs.delete(address);
-      if (wanted.size === 0) this.nft(REMOVE_TABLES);
+      if (wanted.size === 0) this.tables.write(REMOVE_TABLES);
       this.guarded = wanted;
       this.configured = addresses;
       await this.keepTable();
@@ -155,7 +155,7 @@ export class KernelGate implements Gate {
     this.devices = links.flatMap(({ name, mac }) =>
       mac === null || name === 'lo' || isRoleMacDevice(name) || name.includes('"') ? [] : [{ name, mac }],
     );
-    if (this.written.aim !== this.aim() || this.written.listing !== this.listing()) {
+    if (this.writtenAim !== this.aim() || !this.tables.isIntact()) {
       this.writeTable();
       // While the rules were missing or different, a neighbour may have learned another MAC.
       if (hadMacs || this.macs.length > 0) await this.addresses.announce(this.opened()).catch(() => undefined);
@@ -165,16 +165,21 @@ export class KernelGate implements Gate {
   private writeTable(): void {
     const [addresses, opened] = [[...this.guarded], this.opened()];
     const times = opened.flatMap((address) => openLines(address, this.remainingMs(address)));
-    this.nft([...tableLines(addresses, this.devices, this.macs), ...times, ...deadlineLines(this.deadlineMs())]);
+    this.tables.write([
+      ...tableLines(addresses, this.devices, this.macs),
+      ...times,
+      ...deadlineLines(this.deadlineMs()),
+    ]);
     // Adding and removing hooks is slow, so the timeouts written above are already stale.
     this.writeTimes(opened);
-    this.written = { aim: this.aim(), listing: this.listTables() };
+    this.tables.remember();
+    this.writtenAim = this.aim();
   }
 
   private writeTimes(addresses: readonly string[]): void {
     if (addresses.length === 0) return;
     const times = addresses.flatMap((one) => [...shutLines(one), ...openLines(one, this.remainingMs(one))]);
-    this.nft([...times, ...deadlineLines(this.deadlineMs())]);
+    this.tables.update([...times, ...deadlineLines(this.deadlineMs())]);
   }
 
   /** Returns the time of the wall clock at which the last gate closes. */
@@ -196,24 +201,6 @@ export class KernelGate implements Gate {
 
   private aim(): string {
     return JSON.stringify([[...this.guarded], this.devices, this.macs]);
-  }
-
-  /** Returns null if the table no longer exists. */
-  private listing(): string | null {
-    try {
-      return this.listTables();
-    } catch {
-      return null;
-    }
-  }
-
-  private listTables(): string {
-    return withoutDeadline(LIST_TABLES.map((line) => this.nft([line])).join(''));
-  }
-
-  private nft(lines: readonly string[]): string {
-    this.nftables ??= openNftables();
-    return this.nftables(lines);
   }
 
   private serialize(work: () => Promise<void>): Promise<void> {
