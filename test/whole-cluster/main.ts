@@ -48,7 +48,9 @@ async function runTrials(): Promise<void> {
     if (await runner.run(trial, () => trial.run(experiment, options))) continue;
     await cluster.saveJournals();
     say(`The logs are in ${cluster.directory}.`);
-    return;
+    if (!options.keepsGoing) return;
+    await experiment.untilRecovered();
+    experiment.judgeHealthFrom(Date.now());
   }
 }
 

@@ -11,13 +11,14 @@ export const USAGE = `usage: npm run whole-cluster -- [TRIAL…] [OPTIONS]
        npm run whole-cluster -- power-cut-times [--cuts N] [--clients KIND,…] [OPTIONS]
        npm run whole-cluster -- store-pause [--cuts N] [OPTIONS]
        npm run whole-cluster -- list
-       npm run chaos -- [--minutes N] [--faults N] [--seed S] [--from N] [--only KIND,…] [--keep-going] [OPTIONS]
+       npm run chaos -- [--minutes N] [--faults N] [--seed S] [--from N] [--only KIND,…] [OPTIONS]
 
   --guides         follow the guides for two servers, instead of running trials
   --debian 12|13   the release to install; 12 by default
   --packages DIR   use packages that are already built
   --resume         boot the disks of the last run, instead of installing again
-  --keep           leave the machines running at the end, until Ctrl-C`;
+  --keep           leave the machines running at the end, until Ctrl-C
+  --keep-going     go on after a failed trial or a violation, if the cluster recovers`;
 
 export interface Options {
   /** The trials to run, or the stages of the guides. An empty list means the default trials. */
@@ -31,6 +32,8 @@ export interface Options {
   readonly isRouted: boolean;
   readonly isResumed: boolean;
   readonly isKept: boolean;
+  /** If true, a failed trial or a violation fails the run only at its end, as long as the cluster recovers. */
+  readonly keepsGoing: boolean;
   /** How often `power-cut-times` and `store-pause` repeat each power cut. */
   readonly cuts: number;
   /** The clients that run together in `power-cut-times`. An empty list means each usual group in turn. */
@@ -47,8 +50,6 @@ export interface ChaosOptions {
   readonly from: number;
   /** The kinds of fault to choose from. An empty list means all. */
   readonly kinds: readonly string[];
-  /** If true, a violation fails the run only at its end, as long as the cluster recovers. */
-  readonly keepsGoing: boolean;
 }
 
 const DEFAULT_MINUTES = 30;
@@ -90,6 +91,7 @@ export function readOptions(args: readonly string[]): Options {
     isRouted,
     isResumed: values.resume,
     isKept: values.keep,
+    keepsGoing: values['keep-going'],
     cuts: readWholeNumber('cuts', values.cuts) ?? 1,
     clientKinds: values.clients?.split(',').map(readClientKind) ?? [],
     chaos: {
@@ -98,7 +100,6 @@ export function readOptions(args: readonly string[]): Options {
       seed: readWholeNumber('seed', values.seed) ?? randomInt(1_000_000),
       from: readWholeNumber('from', values.from) ?? 1,
       kinds: values.only?.split(',') ?? [],
-      keepsGoing: values['keep-going'],
     },
   };
 }

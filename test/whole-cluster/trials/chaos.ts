@@ -54,7 +54,7 @@ async function runFault(
 export const chaos: Trial = {
   name: 'chaos',
   about: 'random faults, during backups and purges',
-  async run(experiment, { chaos: { seed, from, minutes, faults, kinds, keepsGoing } }) {
+  async run(experiment, { chaos: { seed, from, minutes, faults, kinds }, keepsGoing }) {
     const { cluster, clients, say } = experiment;
     const chosen = Object.entries(FAULTS).filter(([kind]) => kinds.length === 0 || kinds.includes(kind));
     const [backups, purges] = [await BackupCheck.start(cluster, clients), new PurgeCheck(cluster)];
