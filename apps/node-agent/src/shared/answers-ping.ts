@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Dialer, pingOnce, type PingOutcome } from '#libs/checks';
+import { AGENT_PORT } from '#libs/contracts';
 import { canonicalAddress } from '#libs/domain';
 import { ownAddresses } from '#libs/host';
 
@@ -10,18 +11,32 @@ const QUICK = { pausesMs: [0, 100], timeoutMs: 200 };
 export const answersPing = async (dialer: Pick<Dialer, 'ping'>, address: string): Promise<boolean> =>
   (await pingOnce(dialer, address, TIMEOUT_MS)) === 'answered';
 
+/** The kernel accepts or refuses the connection, even if the agent hangs or is gone. */
+const answersOnAgentPort = (dialer: Pick<Dialer, 'connect'>, address: string): Promise<boolean> =>
+  dialer.connect({ address, port: AGENT_PORT, sourceAddress: null, mark: null, timeoutMs: QUICK.timeoutMs }).then(
+    () => true,
+    (error: unknown) => (error as NodeJS.ErrnoException).code === 'ECONNREFUSED',
+  );
+
 /**
- * Whether a node answers no ping at any of its addresses. It decides quickly, because clients are waiting. Two kinds of
- * address are ignored: those that this node has too, such as a container bridge's, and those that it cannot send to.
+ * Whether a node answers at none of its addresses, neither to a ping, which a firewall may drop, nor on the agent's
+ * port. It decides quickly, because clients are waiting. Two kinds of address are ignored: those that this node has
+ * too, such as a container bridge's, and those that it cannot send to.
  */
 export async function isNodeSilent(
-  dialer: Pick<Dialer, 'ping'>,
+  dialer: Pick<Dialer, 'ping' | 'connect'>,
   addresses: readonly string[],
   own: readonly { readonly address: string }[] = ownAddresses(),
 ): Promise<boolean> {
   const remote = addresses.filter((address) => !own.some((one) => canonicalAddress(one.address) === address));
-  const ping = (address: string): Promise<PingOutcome>[] =>
-    QUICK.pausesMs.map((ms) => sleep(ms).then(() => pingOnce(dialer, address, QUICK.timeoutMs)));
-  const outcomes = await Promise.all(remote.flatMap(ping));
+  const ask = async (address: string, pauseMs: number): Promise<PingOutcome> => {
+    await sleep(pauseMs);
+    const [outcome, isAlive] = await Promise.all([
+      pingOnce(dialer, address, QUICK.timeoutMs),
+      answersOnAgentPort(dialer, address),
+    ]);
+    return isAlive ? 'answered' : outcome;
+  };
+  const outcomes = await Promise.all(remote.flatMap((address) => QUICK.pausesMs.map((ms) => ask(address, ms))));
   return outcomes.includes('unanswered') && !outcomes.includes('answered');
 }

@@ -33,7 +33,7 @@ const CHECK_EVERY_MS = 10_000;
 
 export interface StorageContext {
   readonly host: Pick<Host, 'storeServer' | 'mounts' | 'copier' | 'commands' | 'modules' | 'files'>;
-  readonly dialer: Pick<Dialer, 'ping'>;
+  readonly dialer: Pick<Dialer, 'ping' | 'connect'>;
   readonly folder: StateDirectory;
   /** Returns null if this node does not back up its stores. */
   readonly backups: () => { statusOf(storeId: string): BackupStatus } | null;

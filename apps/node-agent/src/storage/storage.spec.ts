@@ -41,7 +41,7 @@ describe(composeStorage.name, () => {
   const compose = async (): Promise<void> => {
     storage = composeStorage({
       backups: () => null,
-      dialer: { ping: () => Promise.reject(new Error('no answer')) },
+      dialer: { ping: () => Promise.reject(new Error('no answer')), connect: () => Promise.reject(new Error('no answer')) },
       host, clock, folder: new StateDirectory(path),
       log: new Log('error', () => undefined, () => new Date()),
       tell: (event) => events.push(event),
