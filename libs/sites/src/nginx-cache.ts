@@ -148,8 +148,7 @@ map $upstream_cache_status $directorate_modified {
 }
 map $upstream_status $directorate_is_not_modified {
   default "";
-  304 1;
-  "502, 304" 1;
+  "~304\z" 1;
 }
 proxy_headers_hash_bucket_size 128;
 proxy_hide_header ${PAGE_HEADER};`.split('\n'),

@@ -114,6 +114,8 @@ limit_conn_zone $directorate_uploader zone=directorate_uploads:1m;
 limit_conn_log_level warn;
 proxy_http_version 1.1;
 proxy_redirect off;
+# A request that has timed out must not go to the backup entry of the same socket.
+proxy_next_upstream error;
 # The nginx of the store gives up first, and answers 504.
 proxy_read_timeout 330s;
 proxy_send_timeout 330s;

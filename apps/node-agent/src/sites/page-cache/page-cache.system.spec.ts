@@ -1,15 +1,17 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, readlink, rm, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, readlink, rename, rm, writeFile } from 'node:fs/promises';
 import type { OutgoingHttpHeaders } from 'node:http';
+import { connect, createServer } from 'node:net';
 import { join } from 'node:path';
+import { pipeline } from 'node:stream';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { CACHED_PAGES_NOTICE, type ServedSite } from '#libs/contracts';
-import { generationLinkOf, HEALTH_PATH, pagesDirectoryOf, parseAccessLine } from '#libs/sites';
+import { generationLinkOf, HEALTH_PATH, pagesDirectoryOf, parseAccessLine, storeSocketOf } from '#libs/sites';
 import { listChildren } from '../../testing/hangs.js';
 import { canServe, WebRig } from '../../testing/web-rig.js';
 
@@ -19,6 +21,7 @@ const run = promisify(execFile);
 const PAGE = `<?php
 foreach ($_GET['h'] ?? ['X-Page-Cache-Seconds: 600'] as $line) header($line, false);
 if (is_file('status')) http_response_code((int) file_get_contents('status'));
+if (isset($_GET['slow']) && file_put_contents('runs', '+', FILE_APPEND)) sleep(4);
 while (is_file('hold') && touch('held')) { usleep(20000); clearstatcache(); }
 echo json_encode(['id' => uniqid('', true), 'cookie' => $_SERVER['HTTP_COOKIE'] ?? ''], JSON_PRETTY_PRINT), str_repeat(' ', 2000);`;
 const PERMIT = 'X-Page-Cache-Seconds: 600';
@@ -206,6 +209,37 @@ describe.skipIf(!canServe)('the page cache', { timeout: 120_000 }, () => {
       const plain = await rig.send(shop, path);
       expect([path, conditional.status, plain.status, plain.body.length]).toEqual([path, 304, 200, body.length]);
     }
+  });
+
+  it('stores no 304 that follows failed attempts to reach the store', async () => {
+    const socket = storeSocketOf(rig.places, shop.store);
+    let connections = 0;
+    // Ends every second connection, as a reload does with one that was kept open.
+    const flaky = createServer((front) => {
+      connections += 1;
+      if (connections % 2 === 1) front.destroy();
+      else pipeline(front, connect(`${socket}.real`), front, () => undefined);
+    });
+    await rename(socket, `${socket}.real`);
+    try {
+      await once(flaky.listen({ path: socket, writableAll: true }), 'listening');
+      await rig.write(shop, { 'first.css': 'p{}', 'second.css': 'p{}', 'third.css': 'p{}' });
+      for (const path of ['/first.css', '/second.css', '/third.css']) {
+        await rig.part.storeServers.serversOf(shop.store)[0].signal('SIGHUP');
+        await sleep(1000);
+        connections = 0;
+        const conditional = await rig.send(shop, path, 'GET', { 'if-none-match': '*' });
+        expect([path, conditional.status, (await rig.send(shop, path)).status]).toEqual([path, 304, 200]);
+      }
+    } finally {
+      flaky.close();
+      await rename(`${socket}.real`, socket);
+    }
+  });
+
+  it('asks PHP only twice for an image that takes longer than three seconds', async () => {
+    expect((await rig.send(shop, '/slow.png?slow')).status).toBe(200);
+    expect(await readFile(inHtml('runs'), 'utf8')).toBe('++');
   });
 
   it.each(['leak.pdf', 'leak.png'])('does not send the deleted file %s while PHP renders its 404', async (name) => {
