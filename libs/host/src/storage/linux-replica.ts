@@ -22,6 +22,8 @@ import {
   withoutHostName,
 } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
+import { SpawnRunner } from '../command/spawn-runner.js';
+import { BY_FORK } from '../command/start-program.js';
 import type { FilePort } from '../files/file-port.js';
 import { syncDirectory } from '../files/whole-file.js';
 import type { ModulePort } from '../network/network-port.js';
@@ -67,6 +69,7 @@ export class LinuxReplica implements ReplicaPort {
     private readonly runner: CommandRunner,
     private readonly modules: ModulePort,
     private readonly files: FilePort,
+    private readonly forkingRunner: CommandRunner = new SpawnRunner(BY_FORK),
   ) {
     this.server = new NfsServer(runner, modules, files);
   }
@@ -302,7 +305,9 @@ export class LinuxReplica implements ReplicaPort {
     await this.run('drbdadm', ...args, DRBD.resource);
   }
 
+  /** File calls on a suspended disk can block the whole thread pool, which the usual runner needs to start a program. */
   private async run(program: string, ...args: string[]): Promise<void> {
-    await this.runner.run({ program, args, timeoutMs: TIMEOUT_MS });
+    const runner = this.status()?.isSuspended === true ? this.forkingRunner : this.runner;
+    await runner.run({ program, args, timeoutMs: TIMEOUT_MS });
   }
 }
