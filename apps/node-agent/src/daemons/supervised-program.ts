@@ -86,7 +86,10 @@ export class SupervisedProgram {
   /** Returns the recorded process if it is running. */
   async findProcess(): Promise<BackgroundProcess | null> {
     const record = this.options.records.process(this.name);
-    return record !== null && (await this.options.processes.isAlive(record)) ? record : null;
+    if (record === null || !(await this.options.processes.isAlive(record))) return null;
+    // A later search would adopt this process again after it has been told to quit.
+    this.hasSearched = true;
+    return record;
   }
 
   /**

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
-import { rename, rm } from 'node:fs/promises';
+import { readlink, rename, rm, writeFile } from 'node:fs/promises';
 import { type ClientRequest, type IncomingMessage, request } from 'node:http';
 import { connect } from 'node:http2';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
-import { HEALTH_PATH } from '#libs/sites';
+import { HEALTH_PATH, storeSocketOf } from '#libs/sites';
 import { listChildren } from '../testing/hangs.js';
 import { canServe, WebRig } from '../testing/web-rig.js';
 
@@ -141,6 +141,17 @@ describe.skipIf(!canServe)('what the sites of a node share', { timeout: 120_000 
     replaced.abort();
     await visits;
     expect([pids.size, ...statuses]).toEqual([4, 200]);
+  });
+
+  it('finishes the replacement of an nginx after a restart of the agent, and confines the new one', async () => {
+    const socket = storeSocketOf(rig.places, 's1');
+    await rm(socket);
+    await writeFile(socket, '');
+    await rig.restartAgent();
+    await rig.reconcile();
+    expect(await rig.get(big)).toMatchObject({ status: 200 });
+    const [master] = await rig.part.storeServers.serversOf('s1')[0].listPids();
+    expect(await readlink(`/proc/${master}/ns/mnt`)).not.toBe(await readlink('/proc/self/ns/mnt'));
   });
 
   it('lets go of a store that was unmounted, even if the new mount fails', async () => {

@@ -304,7 +304,6 @@ export class SitesPart implements MachinePart {
       programs,
       mailRelay !== undefined,
     );
-    servers.stores.canConfine = this.sandboxes.isAvailable;
     const { apache } = programs;
     const web = webOfSites(served, {
       apacheOf: ({ id, usesApache }) =>

@@ -32,6 +32,12 @@ export class StoreDetour {
     });
   }
 
+  /** Whether an earlier agent has ended in the middle of a replacement, and left nginx without its socket. */
+  wasInterrupted(): Promise<boolean> {
+    const socket = storeSocketOf(this.places, this.store);
+    return this.mutex.run(async () => (await stat(socket).catch(() => null))?.isFile() === true);
+  }
+
   private async open(): Promise<void> {
     const { places, store } = this;
     await makeDirectory(storeDetoursOf(places), 0o755);

@@ -1,6 +1,7 @@
 import { basename } from 'node:path';
 import {
   checkerSocketOf,
+  sandboxDirectoryOf,
   storeLinksOf,
   storeNginxNameOf,
   storeSocketOf,
@@ -37,8 +38,6 @@ const CHECKER_OPTIONS = ['--cap-drop', 'ALL', '--cap-add', 'CAP_SETUID', '--cap-
 
 /** The nginx of each store, and its `.htaccess` checker. A store that hangs blocks only these two (ADR 0057). */
 export class StoreServers implements MountListener {
-  /** Whether this node can create sandboxes. It applies from the next start of each nginx. */
-  canConfine = false;
   /** The stores that were unmounted, and whose nginx still has the former mount. */
   private readonly unmounted = new Set<string>();
   private readonly servers = new Map<string, ServersOfStore>();
@@ -106,7 +105,7 @@ export class StoreServers implements MountListener {
       isNodeScript: true,
       probe: { ask: askSocket({ path: socket }, httpGet('/')), excusedBy: 'all' },
       killsWorkers: true,
-      prepareStart: (argv) => Promise.resolve(this.confine(store, argv, options)),
+      prepareStart: (argv) => this.confine(store, argv, options),
       isListening: async () => (await port.entries(storeSocketsOf(places))).has(basename(socket)),
     });
   }
@@ -114,7 +113,7 @@ export class StoreServers implements MountListener {
   private createServer(store: string): WebServer {
     const { port } = this.home;
     const { places } = this.options;
-    const [socket, detour] = [storeSocketOf(places, store), new StoreDetour(places, store)];
+    const socket = storeSocketOf(places, store);
     return new WebServer(this.home, {
       name: storeNginxNameOf(store),
       // A request without a site is refused before the store is read.
@@ -126,7 +125,7 @@ export class StoreServers implements MountListener {
         return this.confine(store, argv);
       },
       isListening: async () => (await port.entries(storeSocketsOf(places))).has(`${store}.sock`),
-      holdRequestsDuring: (replace) => detour.holdRequestsDuring(replace),
+      detour: new StoreDetour(places, store),
     });
   }
 
@@ -134,13 +133,13 @@ export class StoreServers implements MountListener {
    * Gives nginx the view that its sites have: the store is `/srv/www`, and so is every path below `/srv/stores`. So it
    * resolves links as PHP does, and no link leads it to another store, which may hang.
    */
-  private confine(
+  private async confine(
     store: string,
     argv: ProgramCommand['argv'],
     options: readonly string[] = [],
-  ): ProgramCommand['argv'] {
+  ): Promise<ProgramCommand['argv']> {
     const { places, storesFolder } = this.options;
-    if (!this.canConfine) return argv;
+    if ((await this.home.port.sandboxes(sandboxDirectoryOf(places)).findObstacle()) !== null) return argv;
     return [
       '/usr/bin/bwrap',
       ...SYSTEM_PATHS.flatMap((path) => ['--ro-bind-try', path, path]),

@@ -9,6 +9,7 @@ import type { StateDirectory } from '../shared/state-directory.js';
 import { until } from '../shared/until.js';
 import type { LoadedConfigurations } from './loaded-configurations.js';
 import { type ChildLister, NginxReload, type ReloadOutcome } from './nginx-reload.js';
+import type { StoreDetour } from './store-detour.js';
 
 type ServerSignal = 'SIGHUP' | 'SIGUSR2' | 'SIGQUIT';
 
@@ -32,7 +33,7 @@ export interface ServerDefinition {
   /** Whether the server's socket is open. A start or a replacement waits for this to change. */
   readonly isListening?: () => Promise<boolean>;
   /** Lets requests wait while neither the former nor the new server listens. */
-  readonly holdRequestsDuring?: (replace: () => Promise<void>) => Promise<void>;
+  readonly detour?: Pick<StoreDetour, 'holdRequestsDuring' | 'wasInterrupted'>;
 }
 
 /** What all web servers of a node share. */
@@ -216,12 +217,17 @@ export class WebServer {
     return master === null ? [] : [master.pid, ...(await this.home.processes.listChildren(master))];
   }
 
-  /** Restarts the server if an upgrade has replaced its binary or libraries, because the old code may have a security hole. */
+  /**
+   * Restarts the server if an upgrade has replaced its binary or libraries, because the old code may have a security
+   * hole. Also finishes a replacement that was interrupted.
+   */
   async renew(): Promise<void> {
     const master = this.isWanted ? await this.findMaster() : null;
-    if (master === null || !(await this.home.processes.isOutdated(master))) return;
+    if (master === null) return;
+    if ((await this.definition.detour?.wasInterrupted()) === true) return this.replace();
+    if (!(await this.home.processes.isOutdated(master))) return;
     if (this.definition.isNodeScript === true) return this.replace();
-    if (this.definition.holdRequestsDuring !== undefined) return this.restartGracefully();
+    if (this.definition.detour !== undefined) return this.restartGracefully();
     await (this.definition.script === undefined ? this.retire() : this.signal('SIGUSR2'));
   }
 
@@ -230,7 +236,7 @@ export class WebServer {
       await this.retire();
       await this.start();
     };
-    return this.definition.holdRequestsDuring?.(restart) ?? restart();
+    return this.definition.detour?.holdRequestsDuring(restart) ?? restart();
   }
 
   /** nginx releases its addresses at once, and exits when its open requests are done. The next start replaces it. */
