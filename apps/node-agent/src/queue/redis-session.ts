@@ -93,6 +93,9 @@ export class RedisSession implements ReportSink {
     const client = new Redis(redisOptions(access));
     let lastFault: unknown;
     client.on('error', (error: unknown) => (lastFault = error));
+    // The worker's own connection can still fail after BullMQ has closed it, and ioredis would print that error raw.
+    const duplicate = client.duplicate.bind(client);
+    client.duplicate = (override) => duplicate(override).on('error', () => undefined);
     const session = new RedisSession(client, access);
     try {
       await client.connect();
