@@ -22,11 +22,14 @@ import {
   createLinuxHost,
   createProbeTools,
   IpvsadmDriver,
+  LinuxMarking,
   LinuxNetwork,
   openNetlinkDriver,
   ownAddresses,
   PacketSender,
   SocatSender,
+  type CommandRunner,
+  type HostCommand,
   type IpvsPort,
 } from '#libs/host';
 
@@ -37,8 +40,10 @@ const tell = (line: string): void => {
   process.stdout.write(`${line}\n`);
 };
 
-/** The number of programs run after a first read of the network, a second read, and a read after an outside change. */
-async function readings(): Promise<number[]> {
+const ADD_ADDRESS = { program: 'ip', args: ['addr', 'add', `${address}/32`, 'dev', device] };
+
+/** The number of programs run after a first read, a second read, and a read after an outside change. */
+async function countRuns(createReader: (runner: CommandRunner) => () => unknown, change: HostCommand): Promise<string> {
   let runs = 0;
   const counting: typeof commands = {
     run: (command) => {
@@ -46,17 +51,32 @@ async function readings(): Promise<number[]> {
       return commands.run(command);
     },
   };
-  const watched = new LinuxNetwork(counting);
+  const read = createReader(counting);
   const counts: number[] = [];
   const look = async (): Promise<void> => {
-    await watched.observe([]);
+    await read();
     counts.push(runs);
   };
   await look();
   await look();
-  await commands.run({ program: 'ip', args: ['addr', 'add', `${address}/32`, 'dev', device] });
+  await commands.run(change);
   await look();
-  return counts;
+  return counts.join(' ');
+}
+
+function readNetwork(runner: CommandRunner): () => unknown {
+  const watched = new LinuxNetwork(runner);
+  return () => watched.observe([]);
+}
+
+function readRoute(runner: CommandRunner): () => unknown {
+  const watched = new LinuxNetwork(runner);
+  return () => watched.routeTo('10.97.0.3');
+}
+
+function readMarks(runner: CommandRunner): () => unknown {
+  const watched = new LinuxMarking(runner);
+  return () => watched.observe();
 }
 
 async function run(what: string): Promise<number> {
@@ -85,7 +105,13 @@ async function run(what: string): Promise<number> {
       return 0;
     }
     case 'readings':
-      tell((await readings()).join(' '));
+      tell(await countRuns(readNetwork, ADD_ADDRESS));
+      return 0;
+    case 'route-readings':
+      tell(await countRuns(readRoute, ADD_ADDRESS));
+      return 0;
+    case 'mark-readings':
+      tell(await countRuns(readMarks, { program: 'nft', args: ['add table inet foreign'] }));
       return 0;
     case 'device-of': {
       const own = ownAddresses().find((one) => one.address === address);

@@ -26,6 +26,8 @@ describe.skipIf(!(await canMakeNamespaces()))(`${LinuxNetwork.name} in namespace
       run('ip', ['-n', here, '-6', 'addr', 'show', 'dev', 'eth0', 'scope', 'link', '-tentative']);
     await expect.poll(async () => (await listSettled()).stdout, { timeout: 30_000 }).toContain('fe80::');
     expect((await inside('readings', 'eth0', '10.97.0.70')).stdout.trim()).toBe('2 2 4');
+    expect((await inside('route-readings', 'eth0', '10.97.0.69')).stdout.trim()).toBe('1 1 2');
+    expect((await inside('mark-readings', 'eth0', '10.97.0.69')).stdout.trim()).toBe('1 1 2');
   });
 
   it.each([

@@ -30,6 +30,7 @@ export { OverlayTunnel } from './network/overlay-tunnel.js';
 export { LinuxNetwork } from './network/linux-network.js';
 export { openNetlinkDriver } from './netlink/netlink-driver.js';
 export type { IpvsApplyResult, IpvsCapabilities, IpvsInfo, IpvsPort, IpvsStatistics } from './ipvs/ipvs-port.js';
+export { LinuxMarking } from './marking/linux-marking.js';
 export type { MarkingPort } from './marking/marking-port.js';
 export type { ModulePort, NetworkPort, PathProbeChannel, RouteAnswer } from './network/network-port.js';
 export {

@@ -12,9 +12,10 @@ const REQUEST_BYTES = HEADER_BYTES + 4;
 const GENERATION_OFFSET = REQUEST_BYTES + 4;
 
 let socket: NetlinkSocket | undefined;
+let ignoredCount = 0;
 
 /** Returns the number that nftables raises by one with every transaction, whichever program makes it. */
-export function readRulesetGeneration(): number {
+function readGeneration(): number {
   socket ??= NetlinkSocket.open(loadLibc(), NETLINK_NETFILTER);
   const message = new Uint8Array(128);
   const view = new DataView(message.buffer);
@@ -26,4 +27,23 @@ export function readRulesetGeneration(): number {
   if (view.getUint16(4, IS_LITTLE_ENDIAN) !== NFT_MSG_NEWGEN)
     throw new Error('nftables did not report its generation.');
   return view.getUint32(GENERATION_OFFSET);
+}
+
+/** Call this after a transaction of this process that changed nothing which `trackRulesetChanges` is used to watch. */
+export function ignoreLastTransaction(): void {
+  ignoredCount += 1;
+}
+
+/** Returns a function that says whether the ruleset has changed since its last call. If the kernel does not tell, it has. */
+export function trackRulesetChanges(): () => boolean {
+  let count = Number.NaN;
+  return () => {
+    const former = count;
+    try {
+      count = readGeneration() - ignoredCount;
+    } catch {
+      count = Number.NaN;
+    }
+    return count !== former;
+  };
 }

@@ -1,17 +1,17 @@
 import { trackNetworkChanges } from '../network/network-news.js';
 import { type Nftables, openNftables } from './nftables.js';
-import { readRulesetGeneration } from './ruleset-generation.js';
+import { ignoreLastTransaction, trackRulesetChanges } from './ruleset-generation.js';
 
 /**
  * Writes nftables tables, and notices if another program changes them. Listing tables is expensive, so they are only
- * compared after a foreign transaction, or after a change of the network: a device takes its chains along.
+ * compared after another transaction than `update`, or after a change of the network: a device takes its chains along.
  */
 export class WatchedTables {
   private nftables: Nftables | undefined;
   private readonly hasNetworkChanged = trackNetworkChanges();
+  private readonly hasRulesetChanged = trackRulesetChanges();
   private written: string | null = null;
-  /** The generation of the ruleset in which the tables were last known to be intact. */
-  private intactAt: number | null = null;
+  private wasIntact = false;
 
   /** `tables` are given as `FAMILY NAME`. `withoutUpdates` removes from a listing what `update` changes. */
   constructor(
@@ -20,29 +20,25 @@ export class WatchedTables {
   ) {}
 
   write(lines: readonly string[]): void {
-    this.intactAt = null;
     this.run(lines);
   }
 
   /** Takes the tables as they are now for what they are meant to be. */
   remember(): void {
-    this.intactAt = null;
     this.written = this.list();
   }
 
   /** Runs a transaction that changes something, but only the elements of sets or what `withoutUpdates` removes. */
   update(lines: readonly string[]): void {
     this.run(lines);
-    // If there was another transaction, too, the kernel's number is higher than this one.
-    if (this.intactAt !== null) this.intactAt += 1;
+    ignoreLastTransaction();
   }
 
   isIntact(): boolean {
     if (this.written === null) return false;
-    const generation = readRulesetGeneration();
-    if (this.hasNetworkChanged() || generation !== this.intactAt)
-      this.intactAt = this.list() === this.written ? generation : null;
-    return this.intactAt !== null;
+    const changes = [this.hasRulesetChanged(), this.hasNetworkChanged()];
+    if (changes.includes(true) || !this.wasIntact) this.wasIntact = this.list() === this.written;
+    return this.wasIntact;
   }
 
   /** Returns null if a table is missing. */

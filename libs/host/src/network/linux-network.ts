@@ -48,6 +48,8 @@ type Reading = Pick<MachineNetwork, 'links' | 'addresses' | 'rules' | 'routes'>;
 export class LinuxNetwork implements NetworkPort {
   private readonly announcer: Announcer;
   private readonly hasChanged = trackNetworkChanges();
+  private readonly haveRoutesChanged = trackNetworkChanges();
+  private routes = new Map<string, { readonly route: RouteAnswer; readonly atMs: number }>();
   private questions: SegmentQuestions | null | undefined;
   private reading: { readonly atMs: number; readonly found: Promise<Reading> } | null = null;
 
@@ -145,7 +147,19 @@ export class LinuxNetwork implements NetworkPort {
     await sendTickles(loadLibc(), connections);
   }
 
+  /** Keeps a route for as long as a reading, because a director asks for its gateway every few seconds. */
   async routeTo(address: string): Promise<RouteAnswer | null> {
+    if (this.haveRoutesChanged()) this.routes = new Map();
+    // An answer that arrives after a change goes into the former map.
+    const [routes, atMs] = [this.routes, performance.now()];
+    const known = routes.get(address);
+    if (known !== undefined && atMs - known.atMs < READING_MS) return known.route;
+    const route = await this.askForRoute(address);
+    if (route !== null) routes.set(address, { route, atMs });
+    return route;
+  }
+
+  private async askForRoute(address: string): Promise<RouteAnswer | null> {
     try {
       const [route] = routeGetJson.parse(JSON.parse(await this.ip('-j', 'route', 'get', address)));
       return route === undefined
