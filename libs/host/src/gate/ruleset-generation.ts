@@ -34,7 +34,7 @@ export function ignoreLastTransaction(): void {
   ignoredCount += 1;
 }
 
-/** Returns a function that says whether the ruleset has changed since its last call. If the kernel does not tell, it has. */
+/** Returns a function that says whether the ruleset has changed since its last call. An error counts as a change. */
 export function trackRulesetChanges(): () => boolean {
   let count = Number.NaN;
   return () => {
