@@ -27,7 +27,7 @@ async function renewQuietly(): Promise<void> {
   throw new Error('Every renewal made the gate read the network again.');
 }
 
-/** Events of the link may cause some listings. */
+/** Allows a few listings, because the gate also compares its tables whenever the kernel reports a network change. */
 async function renewWithoutListing(): Promise<void> {
   const listings = mock.method(WatchedTables.prototype as unknown as { list(): unknown }, 'list');
   for (let round = 1; round <= 50; round++) {

@@ -42,7 +42,7 @@ const tell = (line: string): void => {
 
 const ADD_ADDRESS = { program: 'ip', args: ['addr', 'add', `${address}/32`, 'dev', device] };
 
-/** The number of programs run after a first read, a second read, and a read after an outside change. */
+/** Reads twice, runs `change`, and reads again. Returns how many programs the reader had started after each read. */
 async function countRuns(createReader: (runner: CommandRunner) => () => unknown, change: HostCommand): Promise<string> {
   let runs = 0;
   const counting: typeof commands = {

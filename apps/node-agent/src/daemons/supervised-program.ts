@@ -87,7 +87,7 @@ export class SupervisedProgram {
   async findProcess(): Promise<BackgroundProcess | null> {
     const record = this.options.records.process(this.name);
     if (record === null || !(await this.options.processes.isAlive(record))) return null;
-    // A later search would adopt this process again after the signal to quit.
+    // Skip the search in `findOrAdoptProcess`. During a replacement, it would adopt this process while that quits.
     this.hasSearched = true;
     return record;
   }

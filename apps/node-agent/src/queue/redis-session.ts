@@ -93,7 +93,8 @@ export class RedisSession implements ReportSink {
     const client = new Redis(redisOptions(access));
     let lastFault: unknown;
     client.on('error', (error: unknown) => (lastFault = error));
-    // The worker's own connection can still fail after BullMQ has closed it, and ioredis would print that error raw.
+    // BullMQ duplicates this client for its worker, and removes its error listener when it closes that copy. Without a
+    // listener, ioredis prints a stack trace for any later error.
     const duplicate = client.duplicate.bind(client);
     client.duplicate = (override) => duplicate(override).on('error', () => undefined);
     const session = new RedisSession(client, access);

@@ -5,7 +5,7 @@ import { chmod, chown, rename, rm } from 'node:fs/promises';
 /** The maximum number of waiting connections per socket. nginx would not open this many anyway. */
 const MAX_CONNECTIONS = 4096;
 
-/** The user and the group that may connect to a socket at which requests wait, such as nginx and a site's Apache. */
+/** The owner and the group of a socket file. Only they may connect: nginx as the owner, Apache through the group. */
 interface SocketOwner {
   readonly uid: number;
   readonly gid: number;

@@ -29,7 +29,7 @@ function readGeneration(): number {
   return view.getUint32(GENERATION_OFFSET);
 }
 
-/** Call this after a transaction of this process that changed nothing which `trackRulesetChanges` is used to watch. */
+/** Keeps the transaction that this process has just made from counting as a change in `trackRulesetChanges`. */
 export function ignoreLastTransaction(): void {
   ignoredCount += 1;
 }

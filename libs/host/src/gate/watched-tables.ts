@@ -3,8 +3,8 @@ import { type Nftables, openNftables } from './nftables.js';
 import { ignoreLastTransaction, trackRulesetChanges } from './ruleset-generation.js';
 
 /**
- * Writes nftables tables, and notices if another program changes them. Listing tables is expensive, so they are only
- * compared after another transaction than `update`, or after a change of the network: a device takes its chains along.
+ * Writes nftables tables, and notices if another program changes them. Listing them is expensive, so they are only
+ * compared after a change of the ruleset or of the network. Removing a network device also removes its chains.
  */
 export class WatchedTables {
   private nftables: Nftables | undefined;
@@ -23,12 +23,15 @@ export class WatchedTables {
     this.run(lines);
   }
 
-  /** Takes the tables as they are now for what they are meant to be. */
+  /** Saves the current listing, with which `isIntact` compares later ones. */
   remember(): void {
     this.written = this.list();
   }
 
-  /** Runs a transaction that changes something, but only the elements of sets or what `withoutUpdates` removes. */
+  /**
+   * Works like `write`, but causes no new comparison. Use it only for changes that the compared listing omits, such as
+   * the elements of sets. The lines must change something, or a later change by another program could go unnoticed.
+   */
   update(lines: readonly string[]): void {
     this.run(lines);
     ignoreLastTransaction();

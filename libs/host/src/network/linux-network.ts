@@ -147,10 +147,10 @@ export class LinuxNetwork implements NetworkPort {
     await sendTickles(loadLibc(), connections);
   }
 
-  /** Keeps a route for as long as a reading, because a director asks for its gateway every few seconds. */
+  /** Caches the route until the network changes, because a director asks for its gateway every few seconds. */
   async routeTo(address: string): Promise<RouteAnswer | null> {
     if (this.haveRoutesChanged()) this.routes = new Map();
-    // An answer that arrives after a change goes into the former map.
+    // If the network changes while ip(8) runs, its outdated answer goes into the discarded map and not the new one.
     const [routes, atMs] = [this.routes, performance.now()];
     const known = routes.get(address);
     if (known !== undefined && atMs - known.atMs < READING_MS) return known.route;
