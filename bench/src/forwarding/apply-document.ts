@@ -8,7 +8,7 @@ import { writeSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { probe } from '#libs/checks';
 import type { MachineState } from '#libs/contracts';
-import { BackgroundProcesses, createLinuxHost, createProbeTools } from '#libs/host';
+import { BackgroundProcesses, createLinuxHost, createProbeTools, trackRulesetChanges } from '#libs/host';
 import { composeDirector } from '../../../apps/node-agent/src/load-balancing/director/compose-director.js';
 import { ownAddresses } from '../../../apps/node-agent/src/machine/machine-facts.js';
 import { FirewallFiles } from '../../../apps/node-agent/src/network/firewall/firewall-files.js';
@@ -34,6 +34,7 @@ const firewall = new FirewallPart({
   files: new FirewallFiles(new StateDirectory(folder.pathOf('firewall')), new BackgroundProcesses(), BOOT_ID),
   clock,
   isSuspended: false,
+  hasRulesetChanged: trackRulesetChanges(),
 });
 const director = composeDirector({
   host,

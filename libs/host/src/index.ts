@@ -23,6 +23,7 @@ export { KernelGate } from './gate/kernel-gate.js';
 export { AddressRemovals, type AddressRemoval } from './network/address-removals.js';
 export { AddressPulse } from './network/address-pulse.js';
 export { deviceIndexOf, ownAddresses, type OwnAddress } from './network/own-devices.js';
+export { trackRulesetChanges } from './gate/ruleset-generation.js';
 export { WatchedTables } from './gate/watched-tables.js';
 export { trackNetworkChanges } from './network/network-news.js';
 export { OverlaySegment } from './network/overlay-segment.js';

@@ -34,11 +34,12 @@ let outside: TestHost;
 let root: string;
 let part: FirewallPart;
 
-function startAgent({ bootId = 'first', isSuspended = false } = {}): void {
+function startAgent({ bootId = 'first', isSuspended = false, hasRulesetChanged = (): boolean => true } = {}): void {
   const start: BackgroundProcesses['start'] = ({ program, args }) =>
     Promise.resolve({ pid: node.spawn(program, ...args).pid ?? 0, startTime: '' });
   const files = new FirewallFiles(new StateDirectory(join(root, 'firewall')), { start }, bootId);
-  part = new FirewallPart({ commands: node, files, isSuspended, clock: { monotonicMs: () => performance.now() } });
+  const clock = { monotonicMs: () => performance.now() };
+  part = new FirewallPart({ commands: node, files, isSuspended, clock, hasRulesetChanged });
 }
 const apply = (rules: TrafficRule[] = [], more: Partial<FirewallSection> = {}) =>
   part.reconcile({ sections: { firewall: makeSection([...RULES, ...rules], more) } });
@@ -223,6 +224,18 @@ it.each(['flush ruleset', 'flush table inet directorate_firewall'])('restores it
   expect(await listOpen('tcp/22')).toEqual(['tcp/22']);
   await apply();
   expect(await listOpen('tcp/80', 'tcp/2049')).toEqual(['tcp/80']);
+});
+
+it('lists its table only after a change of the ruleset, and then restores it', async () => {
+  const hasRulesetChanged = vi.fn(() => false);
+  startAgent({ hasRulesetChanged });
+  await apply();
+  await apply();
+  await node.run({ program: 'nft', args: ['delete', 'table', ...TABLE.split(' ')] });
+  expect((await apply()).steps).toEqual([]);
+
+  hasRulesetChanged.mockReturnValueOnce(true);
+  expect((await apply()).steps).toEqual([`nft add table ${TABLE}`]);
 });
 
 it('removes its rules if a setting suspends it', async () => {

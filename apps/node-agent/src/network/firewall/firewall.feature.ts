@@ -7,7 +7,7 @@ import {
   type MachineReport,
   toKeptRule,
 } from '#libs/contracts';
-import { BackgroundProcesses, type CommandRunner } from '#libs/host';
+import { BackgroundProcesses, trackRulesetChanges, type CommandRunner } from '#libs/host';
 import type { FeatureContext } from '../../context.js';
 import type { Feature } from '../../feature.js';
 import { knockAtManager } from '../../shared/knock-at-manager.js';
@@ -35,7 +35,13 @@ interface Queue {
 export function firewallFeature(context: FeatureContext, queue: Queue) {
   const { config, host, directory, bootId, clock } = context;
   const files = new FirewallFiles(new StateDirectory(directory.pathOf('firewall')), new BackgroundProcesses(), bootId);
-  const part = new FirewallPart({ commands: host.commands, files, clock, isSuspended: config.isFirewallSuspended });
+  const part = new FirewallPart({
+    commands: host.commands,
+    files,
+    clock,
+    isSuspended: config.isFirewallSuspended,
+    hasRulesetChanged: trackRulesetChanges(),
+  });
   let knocking: NodeJS.Timeout | undefined;
   let planRequestId: string | undefined;
 

@@ -20,6 +20,8 @@ interface FirewallOptions {
   readonly files: FirewallFiles;
   readonly clock: Pick<Clock, 'monotonicMs'>;
   readonly isSuspended: boolean;
+  /** Says whether any nftables table has changed since the last call. */
+  readonly hasRulesetChanged: () => boolean;
 }
 
 const ROLLED_BACK =
@@ -40,6 +42,7 @@ export class FirewallPart implements MachinePart {
   private checked: { readonly section: FirewallSection; readonly atMs: number; readonly result: PartResult } | null =
     null;
   private observed: ObservedFirewall | undefined;
+  private wasIntact = false;
 
   constructor(private readonly options: FirewallOptions) {
     this.sshPorts = new SshPorts(options.commands);
@@ -117,13 +120,20 @@ export class FirewallPart implements MachinePart {
 
   private async write(rules: string): Promise<string[]> {
     const { commands } = this.options;
-    if (this.written?.rules === rules && this.written.listing === (await listTable(commands))) return [];
+    if (this.written?.rules === rules && (await this.isIntact(this.written.listing))) return [];
+    this.wasIntact = false;
     // A set or chain that is declared differently, for example by another release, cannot be changed in place.
     await this.load(rules).catch(() => this.load(REMOVE_TABLE + rules));
     const listing = await listTable(commands);
     if (listing === '' && rules !== REMOVE_TABLE) throw new Error(`Another program has deleted the table ${TABLE}.`);
     this.written = { rules, listing };
     return [`nft ${rules === REMOVE_TABLE ? 'delete' : 'add'} table ${TABLE}`];
+  }
+
+  private async isIntact(listing: string): Promise<boolean> {
+    if (this.options.hasRulesetChanged()) this.wasIntact = false;
+    this.wasIntact ||= listing === (await listTable(this.options.commands));
+    return this.wasIntact;
   }
 
   private async load(rules: string): Promise<void> {
