@@ -94,7 +94,7 @@ export class KernelGate implements Gate {
       // Remove the addresses while their rules still block them.
       await this.addresses.removeAllBut(this.guarded, wanted);
       for (const address of this.guarded) if (!wanted.has(address)) this.openUntilMs.delete(address);
-      if (wanted.size === 0) this.tables.write(REMOVE_TABLES);
+      if (wanted.size === 0) this.tables.run(REMOVE_TABLES);
       this.guarded = wanted;
       this.configured = addresses;
       await this.keepTable();
@@ -165,11 +165,7 @@ export class KernelGate implements Gate {
   private writeTable(): void {
     const [addresses, opened] = [[...this.guarded], this.opened()];
     const times = opened.flatMap((address) => openLines(address, this.remainingMs(address)));
-    this.tables.write([
-      ...tableLines(addresses, this.devices, this.macs),
-      ...times,
-      ...deadlineLines(this.deadlineMs()),
-    ]);
+    this.tables.run([...tableLines(addresses, this.devices, this.macs), ...times, ...deadlineLines(this.deadlineMs())]);
     // Adding and removing hooks is slow, so the timeouts written above are already stale.
     this.writeTimes(opened);
     this.tables.remember();

@@ -19,8 +19,10 @@ export class WatchedTables {
     private readonly withoutUpdates = (listing: string): string => listing,
   ) {}
 
-  write(lines: readonly string[]): void {
-    this.run(lines);
+  /** Runs nft commands as one transaction, and returns their output. */
+  run(lines: readonly string[]): string {
+    this.nftables ??= openNftables();
+    return this.nftables(lines);
   }
 
   /** Saves the current listing, with which `isIntact` compares later ones. */
@@ -29,7 +31,7 @@ export class WatchedTables {
   }
 
   /**
-   * Works like `write`, but causes no new comparison. Use it only for changes that the compared listing omits, such as
+   * Works like `run`, but causes no new comparison. Use it only for changes that the compared listing omits, such as
    * the elements of sets. The lines must change something, or a later change by another program could go unnoticed.
    */
   update(lines: readonly string[]): void {
@@ -52,10 +54,5 @@ export class WatchedTables {
     } catch {
       return null;
     }
-  }
-
-  private run(lines: readonly string[]): string {
-    this.nftables ??= openNftables();
-    return this.nftables(lines);
   }
 }

@@ -1,10 +1,8 @@
 /** linux/netlink.h and linux/genetlink.h. */
 export const NLMSG_DONE = 3;
-export const NLM_F_REQUEST = 0x001;
 export const NLM_F_ACK = 0x004;
 export const NLM_F_DUMP_INTR = 0x010;
 export const NLM_F_DUMP = 0x300;
-export const HEADER_BYTES = 16;
 /** The netlink header plus the generic netlink header. */
 export const GENERIC_HEADER_BYTES = 20;
 export const GENL_ID_CTRL = 16;

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { NLMSG_ERROR } from '../sockets/answer-slots.js';
-import { HEADER_BYTES, NLMSG_DONE, NLM_F_ACK, NLM_F_DUMP_INTR } from './constants.js';
+import { HEADER_BYTES } from '../sockets/netlink-request.js';
+import { NLMSG_DONE, NLM_F_ACK, NLM_F_DUMP_INTR } from './constants.js';
 import { GenlChannel, NO_ANSWER, NOT_SENT, type Messages, type MessageSocket, type Request } from './genl-channel.js';
 
 const FAMILY = 0x25;

@@ -1,18 +1,17 @@
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { DomainError } from '#libs/errors';
 import { NLMSG_ERROR } from '../sockets/answer-slots.js';
+import { HEADER_BYTES, NLM_F_REQUEST } from '../sockets/netlink-request.js';
 import {
   CTRL_ATTR_FAMILY_ID,
   CTRL_ATTR_FAMILY_NAME,
   CTRL_CMD_GETFAMILY,
   GENERIC_HEADER_BYTES,
   GENL_ID_CTRL,
-  HEADER_BYTES,
   NLMSG_DONE,
   NLM_F_ACK,
   NLM_F_DUMP,
   NLM_F_DUMP_INTR,
-  NLM_F_REQUEST,
 } from './constants.js';
 import { MessageReader } from './message-reader.js';
 import { MessageWriter } from './message-writer.js';

@@ -1,6 +1,7 @@
 import type { IpvsRealServer, VirtualServiceConfig, VirtualServiceKey } from '#libs/domain';
 import { describe, expect, it } from 'vitest';
-import { CMD, NLM_F_ACK, NLM_F_REQUEST } from './constants.js';
+import { NLM_F_REQUEST } from '../sockets/netlink-request.js';
+import { CMD, NLM_F_ACK } from './constants.js';
 import { writeDaemon, writeTimeouts } from './globals-codec.js';
 import { MessageWriter } from './message-writer.js';
 import { writeServer, writeServerKey } from './server-codec.js';

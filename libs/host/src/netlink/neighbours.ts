@@ -1,7 +1,8 @@
 import { loadLibc, type Libc } from '../sockets/libc.js';
 import { wordsOfAddress } from './address-words.js';
 import { NLMSG_ERROR } from '../sockets/answer-slots.js';
-import { AF_INET, AF_INET6, HEADER_BYTES, NLMSG_DONE, NLM_F_DUMP, NLM_F_REQUEST } from './constants.js';
+import { HEADER_BYTES, NLM_F_REQUEST } from '../sockets/netlink-request.js';
+import { AF_INET, AF_INET6, NLMSG_DONE, NLM_F_DUMP } from './constants.js';
 import { MessageReader } from './message-reader.js';
 import { NETLINK_ROUTE, NetlinkSocket } from '../sockets/netlink-socket.js';
 

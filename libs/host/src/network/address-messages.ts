@@ -1,17 +1,13 @@
-import { endianness } from 'node:os';
+import { createRequest, HEADER_BYTES, IS_LITTLE_ENDIAN } from '../sockets/netlink-request.js';
 
 /** Message types and attributes of rtnetlink(7). */
 export const RTM_NEWADDR = 20;
 export const RTM_DELADDR = 21;
 export const RTM_GETADDR = 22;
 export const IFA = { address: 1, local: 2, label: 3, cacheInfo: 6, flags: 8 } as const;
-export const AF_INET = 2;
 
-export const IS_LITTLE_ENDIAN = endianness() === 'LE';
-export const HEADER_BYTES = 16;
 /** The size of `struct ifaddrmsg`. */
 const BODY_BYTES = 8;
-const NLM_F_REQUEST = 0x1;
 
 const aligned = (bytes: number): number => (bytes + 3) & ~3;
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
@@ -25,11 +21,8 @@ export interface AddressMessage {
 
 export function encodeAddressRequest(type: number, flags: number, message: AddressMessage): Uint8Array {
   const attributeBytes = [...message.attributes.values()].reduce((sum, value) => sum + aligned(4 + value.length), 0);
-  const bytes = new Uint8Array(HEADER_BYTES + BODY_BYTES + attributeBytes);
+  const bytes = createRequest(type, flags, BODY_BYTES + attributeBytes);
   const view = viewOf(bytes);
-  view.setUint32(0, bytes.length, IS_LITTLE_ENDIAN);
-  view.setUint16(4, type, IS_LITTLE_ENDIAN);
-  view.setUint16(6, NLM_F_REQUEST | flags, IS_LITTLE_ENDIAN);
   bytes.set([message.family, message.prefixLength], HEADER_BYTES);
   view.setUint32(HEADER_BYTES + 4, message.deviceIndex, IS_LITTLE_ENDIAN);
   let offset = HEADER_BYTES + BODY_BYTES;

@@ -4,7 +4,8 @@ import ipaddr from 'ipaddr.js';
 import { listUnitPids } from '../processes/unit-process.js';
 import { loadLibc } from '../sockets/libc.js';
 import { NETLINK_ROUTE, NetlinkSocket } from '../sockets/netlink-socket.js';
-import { decodeAddressMessages, IFA, IS_LITTLE_ENDIAN, RTM_DELADDR } from './address-messages.js';
+import { IS_LITTLE_ENDIAN } from '../sockets/netlink-request.js';
+import { decodeAddressMessages, IFA, RTM_DELADDR } from './address-messages.js';
 import { readDeviceNames } from './own-devices.js';
 
 /** RTMGRP_IPV4_IFADDR and RTMGRP_IPV6_IFADDR. */

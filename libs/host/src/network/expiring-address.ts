@@ -2,10 +2,11 @@ import { DomainError, messageOf } from '#libs/errors';
 import type { DeviceAddress } from '#libs/net';
 import ipaddr from 'ipaddr.js';
 import { loadLibc, systemError } from '../sockets/libc.js';
+import { HEADER_BYTES, IS_LITTLE_ENDIAN } from '../sockets/netlink-request.js';
 import { NETLINK_ROUTE, NetlinkSocket } from '../sockets/netlink-socket.js';
-import { AF_INET, encodeAddressRequest, HEADER_BYTES, IFA, IS_LITTLE_ENDIAN, RTM_NEWADDR } from './address-messages.js';
+import { AF_INET, AF_INET6 } from '../sockets/socket-address.js';
+import { encodeAddressRequest, IFA, RTM_NEWADDR } from './address-messages.js';
 
-const AF_INET6 = 10;
 /** NLM_F_ACK, NLM_F_REPLACE and NLM_F_CREATE. */
 const REPLACE = 0x4 | 0x100 | 0x400;
 /** Makes the address usable at once, even if another node has it too. */

@@ -48,7 +48,6 @@ type Reading = Pick<MachineNetwork, 'links' | 'addresses' | 'rules' | 'routes'>;
 export class LinuxNetwork implements NetworkPort {
   private readonly announcer: Announcer;
   private readonly hasChanged = trackNetworkChanges();
-  private readonly haveRoutesChanged = trackNetworkChanges();
   private routes = new Map<string, { readonly route: RouteAnswer; readonly atMs: number }>();
   private questions: SegmentQuestions | null | undefined;
   private reading: { readonly atMs: number; readonly found: Promise<Reading> } | null = null;
@@ -73,9 +72,9 @@ export class LinuxNetwork implements NetworkPort {
    * seconds would make up half of an idle agent's work.
    */
   private read(): Promise<Reading> {
-    const hasChanged = this.hasChanged();
+    this.forgetAfterChange();
     const nowMs = performance.now();
-    if (this.reading === null || hasChanged || nowMs - this.reading.atMs > READING_MS) {
+    if (this.reading === null || nowMs - this.reading.atMs > READING_MS) {
       const reading = { atMs: nowMs, found: this.readFromKernel() };
       reading.found.catch(() => {
         if (this.reading === reading) this.reading = null;
@@ -83,6 +82,12 @@ export class LinuxNetwork implements NetworkPort {
       this.reading = reading;
     }
     return this.reading.found;
+  }
+
+  private forgetAfterChange(): void {
+    if (!this.hasChanged()) return;
+    this.reading = null;
+    this.routes = new Map();
   }
 
   private async readFromKernel(): Promise<Reading> {
@@ -149,7 +154,7 @@ export class LinuxNetwork implements NetworkPort {
 
   /** Caches the route until the network changes, because a director asks for its gateway every few seconds. */
   async routeTo(address: string): Promise<RouteAnswer | null> {
-    if (this.haveRoutesChanged()) this.routes = new Map();
+    this.forgetAfterChange();
     // If the network changes while ip(8) runs, its outdated answer goes into the discarded map and not the new one.
     const [routes, atMs] = [this.routes, performance.now()];
     const known = routes.get(address);

@@ -3,7 +3,8 @@ import { networkInterfaces } from 'node:os';
 import { type DeviceAddress, deviceOfLabel } from '#libs/net';
 import { loadLibc } from '../sockets/libc.js';
 import { NETLINK_ROUTE, NetlinkSocket } from '../sockets/netlink-socket.js';
-import { AF_INET, decodeAddressMessages, encodeAddressRequest, IFA, RTM_GETADDR } from './address-messages.js';
+import { AF_INET } from '../sockets/socket-address.js';
+import { decodeAddressMessages, encodeAddressRequest, IFA, RTM_GETADDR } from './address-messages.js';
 import { trackNetworkChanges } from './network-news.js';
 
 const NO_HARDWARE = '00:00:00:00:00:00';

@@ -9,14 +9,14 @@ export class OverlayTables {
   write(lines: readonly string[], steps: string[]): void {
     const text = lines.join('\n');
     if (this.writtenText === text && this.tables.isIntact()) return;
-    this.tables.write(lines);
+    this.tables.run(lines);
     this.tables.remember();
     this.writtenText = text;
     steps.push(...OVERLAY_TABLES.map((table) => `nft add table ${table}`));
   }
 
   remove(): void {
-    this.tables.write(REMOVE_OVERLAY_TABLES);
+    this.tables.run(REMOVE_OVERLAY_TABLES);
     this.writtenText = null;
   }
 }
