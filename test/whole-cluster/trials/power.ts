@@ -1,15 +1,30 @@
 import type { Machine } from '../../../lab/src/install/machine.js';
-import { eventually, expect, sleep } from '../../../lab/src/checks/expect.js';
+import { eventually, expect, expectEqual, sleep } from '../../../lab/src/checks/expect.js';
 import { RECOVERY_MS } from '../cluster/cluster.js';
 import type { Experiment, Impact, Trial } from './experiment.js';
 
+/** An NFS client sends this operation only when a connection breaks while its session with the server lasts. */
+async function countBrokenNfsConnections(server: Machine): Promise<number> {
+  const [, count] = /BIND_CONN_TO_SESSION: (\d+)/.exec(await server.run('cat /proc/self/mountstats')) ?? [];
+  expect(count !== undefined, `${server.name} has no NFS mount.`);
+  return Number(count);
+}
+
 export async function cutPowerUntilServed(experiment: Experiment, machine: Machine): Promise<Impact> {
   const holdsStore = machine === (await experiment.cluster.findHolder('store-main'));
+  const survivor = experiment.cluster.otherServer(machine);
+  const brokenBefore = await countBrokenNfsConnections(survivor);
   const impact = await experiment.observe(`${machine.name} loses power`, async () => {
     await machine.cutPower();
     await experiment.untilServed();
     await machine.boot();
   });
+  // Each broken connection to the new holder can stop all requests for another 15 seconds.
+  expectEqual(
+    await countBrokenNfsConnections(survivor),
+    brokenBefore,
+    `the broken NFS connections of ${survivor.name}`,
+  );
   // Pages that wait for the store's failover have about the same gap as writes, however slow the host is.
   const { cached, file } = impact;
   expect(

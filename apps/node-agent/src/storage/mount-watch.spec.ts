@@ -15,7 +15,7 @@ function checkSilentStore(isFloating = true) {
   const clock = new FakeClock();
   const network = { isReached: false, isStalled: true, isStartingHere: false };
   let answer: (one: MountAnswer) => void;
-  const redirect = vi.fn(() => Promise.resolve());
+  const reset = vi.fn();
   const mounts: Partial<MountPort> = {
     list: () => Promise.resolve([]),
     probe: () =>
@@ -24,8 +24,12 @@ function checkSilentStore(isFloating = true) {
       }),
     // An attempt that gets no answer ends only at its timeout.
     reaches: () => (network.isReached ? Promise.resolve(true) : clock.sleep(2000).then(() => false)),
-    isStalled: () => Promise.resolve(network.isStalled),
-    redirect,
+    resetStalledConnections: (server) => {
+      const { isStalled } = network;
+      if (isStalled) reset(server);
+      network.isStalled = false;
+      return Promise.resolve(isStalled);
+    },
   };
   const log = { info: vi.fn() } as unknown as Log;
   const watch = new MountWatch({
@@ -43,49 +47,49 @@ function checkSilentStore(isFloating = true) {
       clock.pass(100);
     }
   };
-  return { watch, network, redirect, pass, answer: (one: MountAnswer) => answer(one) };
+  return { watch, network, reset, pass, answer: (one: MountAnswer) => answer(one) };
 }
 
 it('reconnects at once after the new holder of a store accepts connections', async () => {
-  const { network, redirect, pass } = checkSilentStore();
+  const { network, reset, pass } = checkSilentStore();
   await pass(2);
-  expect(redirect).not.toHaveBeenCalled();
+  expect(reset).not.toHaveBeenCalled();
   network.isReached = true;
   await pass(0.2);
-  expect(redirect.mock.calls).toEqual([[SERVER, SERVER]]);
+  expect(reset.mock.calls).toEqual([[SERVER]]);
   await pass(3);
-  expect(redirect).toHaveBeenCalledOnce();
+  expect(reset).toHaveBeenCalledOnce();
 });
 
 it('waits until its own server has started, because a packet that the gate drops is repeated a second later', async () => {
-  const { network, redirect, pass } = checkSilentStore();
+  const { network, reset, pass } = checkSilentStore();
   Object.assign(network, { isReached: true, isStartingHere: true });
   await pass(2);
-  expect(redirect).not.toHaveBeenCalled();
+  expect(reset).not.toHaveBeenCalled();
   network.isStartingHere = false;
   await pass(0.2);
-  expect(redirect).toHaveBeenCalledOnce();
+  expect(reset).toHaveBeenCalledOnce();
 });
 
-it('leaves a working connection alone while the store hangs, and keeps watching it', async () => {
-  const { network, redirect, pass, answer } = checkSilentStore();
+it('keeps watching a working connection while the store hangs', async () => {
+  const { network, reset, pass, answer } = checkSilentStore();
   Object.assign(network, { isReached: true, isStalled: false });
   answer({ kind: 'hung' });
   await pass(30);
-  expect(redirect).not.toHaveBeenCalled();
+  expect(reset).not.toHaveBeenCalled();
   network.isStalled = true;
   await pass(1);
-  expect(redirect).toHaveBeenCalledOnce();
+  expect(reset).toHaveBeenCalledOnce();
 });
 
 it.each(['has replied', 'is not replicated', 'is no longer watched'])(
   'does not reconnect to a store that %s',
   async (kind) => {
-    const { watch, network, redirect, pass, answer } = checkSilentStore(kind !== 'is not replicated');
+    const { watch, network, reset, pass, answer } = checkSilentStore(kind !== 'is not replicated');
     if (kind === 'has replied') answer({ kind: 'working', room: { totalBytes: 2, freeBytes: 1 } });
     if (kind === 'is no longer watched') await watch.stop();
     network.isReached = true;
     await pass(10);
-    expect(redirect).not.toHaveBeenCalled();
+    expect(reset).not.toHaveBeenCalled();
   },
 );

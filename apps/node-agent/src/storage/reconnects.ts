@@ -5,8 +5,6 @@ import type { Log } from '../shared/log.js';
 const POLL_MS = 500;
 /** New connections are tried this often, because TCP repeats the first packet of one only after a second. */
 const ATTEMPT_EVERY_MS = 100;
-/** Leaves the kernel time to connect. */
-const REPEAT_MS = 5000;
 
 /**
  * Reconnects to a replicated store as soon as its new holder accepts connections. Left alone, TCP would wait up to as
@@ -16,7 +14,7 @@ export class Reconnects {
   private readonly watches = new Map<string, AbortController>();
 
   constructor(
-    private readonly mounts: Pick<MountPort, 'reaches' | 'isStalled' | 'redirect'>,
+    private readonly mounts: Pick<MountPort, 'reaches' | 'resetStalledConnections'>,
     /** Whether this node is starting the store's server, which accepts connections before its gate lets NFS through. */
     private readonly isStartingHere: () => boolean,
     private readonly clock: Clock,
@@ -41,9 +39,10 @@ export class Reconnects {
   private async watch(server: string, signal: AbortSignal): Promise<void> {
     await this.clock.sleep(POLL_MS, signal);
     while (await this.untilReached(server, signal)) {
-      // Reconnecting needs Linux 5.14. On older kernels, the next retransmission finds the new holder.
-      const hasTried = await this.reconnectIfStalled(server).catch(() => true);
-      await this.clock.sleep(hasTried ? REPEAT_MS : POLL_MS, signal);
+      // If the reset fails, TCP's next retransmission finds the new holder.
+      const hasReset = await this.mounts.resetStalledConnections(server).catch(() => false);
+      if (hasReset) this.log.info('reconnected to the holder of a store', { server });
+      await this.clock.sleep(POLL_MS, signal);
     }
   }
 
@@ -56,14 +55,5 @@ export class Reconnects {
       await this.clock.sleep(ATTEMPT_EVERY_MS, ended);
     }
     return !signal.aborted;
-  }
-
-  private async reconnectIfStalled(server: string): Promise<boolean> {
-    const { mounts } = this;
-    // A working connection must stay: the kernel waits 15 s if it repeats a request that the server is still handling.
-    if (!(await mounts.isStalled(server))) return false;
-    await mounts.redirect(server, server);
-    this.log.info('reconnected to the holder of a store', { server });
-    return true;
   }
 }

@@ -23,7 +23,7 @@ import { missingPackagesOf } from '../command/installed.js';
 import { hasSystemd } from '../systemd/system-state.js';
 import { preventDirectoryDelegations } from './delegations.js';
 import { NfsTransports } from './nfs-transports.js';
-import { areAllStalled } from './stalled-connections.js';
+import { resetStalledConnections } from './stalled-connections.js';
 import type { MountAnswer, MountPort, DiskSpace } from './storage-ports.js';
 import { errorOutputOf } from '../command/command-failed.js';
 
@@ -129,10 +129,8 @@ export class LinuxMounts implements MountPort {
     });
   }
 
-  async isStalled(server: string): Promise<boolean> {
-    const peer = `${isIPv6(server) ? `[${server}]` : server}:${NFS_PORT}`;
-    const args = ['--tcp', '--numeric', '--info', '--oneline', '--no-header', 'dst', peer];
-    return areAllStalled((await this.runner.run({ program: 'ss', args })).stdout);
+  resetStalledConnections(server: string): Promise<boolean> {
+    return resetStalledConnections(this.runner, `${isIPv6(server) ? `[${server}]` : server}:${NFS_PORT}`);
   }
 
   redirect(from: string, to: string): Promise<void> {

@@ -1,13 +1,28 @@
-import { readField } from './socket-fields.js';
+import type { CommandRunner } from '../command/command-runner.js';
+import { readField, runSs } from './ss.js';
 
 /** After this many retransmissions in a row, TCP waits most of a second for the next, and twice as long each time. */
 const STALLED_BACKOFF = 2;
 /** A server that is only slow still acknowledges the mount checks, which come every few seconds. */
 const STALLED_SILENCE_MS = 10_000;
 
-/** Whether no connection in the output of `ss --tcp --info --oneline --no-header` has a peer that acknowledges data. */
-export const areAllStalled = (listing: string): boolean =>
+/** Returns the local ends of the connections in a listing of `runSs` whose peer no longer acknowledges data. */
+export const findStalledEnds = (listing: string): string[] =>
   listing
     .split('\n')
-    .filter((line) => line.startsWith('ESTAB'))
-    .every((line) => readField(line, 'backoff') >= STALLED_BACKOFF || readField(line, 'lastack') >= STALLED_SILENCE_MS);
+    .filter((line) => readField(line, 'backoff') >= STALLED_BACKOFF || readField(line, 'lastack') >= STALLED_SILENCE_MS)
+    .flatMap((line) => line.trim().split(/\s+/)[2] ?? []);
+
+/**
+ * Resets the stalled TCP connections to a peer, given as `ADDRESS:PORT`, and returns whether there was one.
+ *
+ * Each is named by its local port, so that a connection which has replaced it in the meantime stays. If an NFS client
+ * loses a connection while the server handles one of its requests, all its requests wait for 15 seconds.
+ */
+export async function resetStalledConnections(runner: CommandRunner, peer: string): Promise<boolean> {
+  let hasReset = false;
+  for (const end of findStalledEnds(await runSs(runner, '--info', ['dst', peer]))) {
+    if ((await runSs(runner, '--kill', ['dst', peer, 'src', end])) !== '') hasReset = true;
+  }
+  return hasReset;
+}

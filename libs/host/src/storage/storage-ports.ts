@@ -130,11 +130,14 @@ export interface MountPort {
   probe(targets: readonly string[], limitMs: number): Promise<ReadonlyMap<string, MountAnswer>>;
   /** Whether the server accepts connections on the NFS port. */
   reaches(server: string): Promise<boolean>;
-  /** Whether this node has no NFS connection on which the server acknowledges data. */
-  isStalled(server: string): Promise<boolean>;
   /**
-   * Reconnects the NFS connections to `from` to the address `to`, which may be the same. Open files stay open. It can
-   * time out while the kernel is trying to connect, and may then be repeated.
+   * Resets the NFS connections on which the server no longer acknowledges data, and returns whether there was one. The
+   * kernel then connects again, and open files stay open.
+   */
+  resetStalledConnections(server: string): Promise<boolean>;
+  /**
+   * Moves the NFS connections from one address to another. Open files stay open. It can time out while the kernel is
+   * trying to connect, and may then be repeated.
    */
   redirect(from: string, to: string): Promise<void>;
   /** Returns the fsid of an export without mounting it, or null if the server does not report it. */

@@ -80,8 +80,8 @@ export class FakeMounts implements MountPort {
     return Promise.resolve(new Map(targets.map((target) => [target, this.answerOf(target)])));
   }
 
-  async isStalled(server: string): Promise<boolean> {
-    return !(await this.reaches(server));
+  resetStalledConnections(): Promise<boolean> {
+    return Promise.resolve(false);
   }
 
   reaches(server: string): Promise<boolean> {
