@@ -6,9 +6,9 @@ import { ClusterApi } from '../../../lab/src/cluster/api.js';
 import { LocalPrograms, mustRun, Runner } from '../../../lab/src/index.js';
 import type { Grounds } from '../../../lab/src/install/grounds.js';
 import { type Base, Machine } from '../../../lab/src/install/machine.js';
-import { USER_MODE_LINUX } from '../../../lab/src/install/user-mode-boot.js';
 import { INSTALL_STATE, PROJECT } from '../../../lab/src/install/wishes.js';
 import { eventually, waitUnless } from '../../../lab/src/checks/expect.js';
+import { SERVER_WITH_TWO_CARDS } from './direct-cable.js';
 import { ROLE_ADDRESSES, SERVERS, WITNESS } from './layout.js';
 
 /** Holds the machines' disks, the credentials and the logs. */
@@ -54,8 +54,8 @@ export class WholeCluster {
     const base = baseOf(grounds);
     const [witness, ...servers] = await Promise.all([
       Machine.reopen(WITNESS.name, WITNESS.address, base),
-      Machine.reopen(first.name, first.address, base, USER_MODE_LINUX),
-      Machine.reopen(second.name, second.address, base, USER_MODE_LINUX),
+      Machine.reopen(first.name, first.address, base, SERVER_WITH_TWO_CARDS),
+      Machine.reopen(second.name, second.address, base, SERVER_WITH_TWO_CARDS),
     ]);
     return new WholeCluster(grounds, servers, witness);
   }

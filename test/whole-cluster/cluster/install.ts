@@ -3,8 +3,8 @@ import { basename } from 'node:path';
 import { type Grounds, PHP_PACKAGES } from '../../../lab/src/install/grounds.js';
 import { CA_FILE as CA_ON_MANAGER } from '../../../lab/src/install/installation.js';
 import { Machine } from '../../../lab/src/install/machine.js';
-import { USER_MODE_LINUX } from '../../../lab/src/install/user-mode-boot.js';
 import { baseOf, CA_FILE, CLUSTER_DIRECTORY, TOKEN_FILE, WholeCluster } from './cluster.js';
+import { SERVER_WITH_TWO_CARDS } from './direct-cable.js';
 import { SERVERS, WITNESS } from './layout.js';
 import { SLIM_RSPAMD } from '../../../lab/src/install/slim-rspamd.js';
 
@@ -42,7 +42,7 @@ export async function installCluster(
 
   say('Boot the servers with a kernel of their own');
   await Promise.all(
-    [first, second].map((server) => server.run('sync').then(() => server.installKernel(USER_MODE_LINUX))),
+    [first, second].map((server) => server.run('sync').then(() => server.installKernel(SERVER_WITH_TWO_CARDS))),
   );
   return new WholeCluster(grounds, [first, second], witness);
 }

@@ -1,0 +1,74 @@
+/** Follows "With a direct cable" in `docs/two-servers.md`, and checks its table of failures. */
+import type { Schemas } from '#libs/api-client';
+import { expect, waitUnless } from '../../../lab/src/checks/expect.js';
+import type { Machine } from '../../../lab/src/install/machine.js';
+import { until, type WholeCluster } from '../cluster/cluster.js';
+import { breakCableDuring, CABLE_NETWORK, cableAddressOf, plugCableIn, removeCable } from '../cluster/direct-cable.js';
+import { WAIT } from '../cluster/setup.js';
+import type { Experiment, Trial } from './experiment.js';
+import { expectNoFailedRequest, handOver } from './planned.js';
+import { cutPowerUntilServed } from './power.js';
+
+const STORE_ROLE = 'store-main';
+const DRBD_PORT = 7484;
+
+const untilReplicaIs = ({ api }: WholeCluster, wanted: string): Promise<void> =>
+  until(`the replica to be ${wanted}`, async () => {
+    const state = (await api.byName<Schemas['StoreView']>('/stores', 'main'))?.status.replica?.state;
+    waitUnless(state === wanted, `The replica is ${state}.`);
+  });
+
+async function expectReplicationFrom(server: Machine, address: string): Promise<void> {
+  const sockets = await server.run(`ss -Htn state established '( sport = ${DRBD_PORT} or dport = ${DRBD_PORT} )'`);
+  const lines = sockets.split('\n').filter(Boolean);
+  expect(
+    lines.length > 0 && lines.every((line) => line.includes(`${address}:`)),
+    `DRBD on ${server.name} should use only ${address}, but has these connections: ${sockets}`,
+  );
+}
+
+/** `network` is the cable's network, or `none`. */
+async function replicateOver(experiment: Experiment, network: string): Promise<void> {
+  const { cluster } = experiment;
+  if ((await cluster.findHolder(STORE_ROLE)) !== (await cluster.findHolder('manager')))
+    await handOver(experiment, STORE_ROLE);
+  const impact = await experiment.observe(`The replication network becomes ${network}`, async () => {
+    await cluster.cli(`stores unreplicate main ${WAIT}`);
+    await cluster.cli(`ha enable --replication-network ${network} --accept-warnings --skip-drill --wait`);
+  });
+  expectNoFailedRequest('The change of the replication network', impact);
+}
+
+async function breakCable(experiment: Experiment): Promise<void> {
+  const { cluster } = experiment;
+  const holder = await cluster.findHolder(STORE_ROLE);
+  await experiment.observe('Only the cable fails', () =>
+    breakCableDuring(async () => {
+      await untilReplicaIs(cluster, 'degraded');
+      await experiment.untilServed();
+    }),
+  );
+  expect((await cluster.findHolder(STORE_ROLE)) === holder, 'The store has moved, although only the cable failed.');
+}
+
+export const directCable: Trial = {
+  name: 'direct-cable',
+  about: 'the store replicates over a cable between the servers, and survives the failure of either network',
+  async run(experiment) {
+    const { cluster } = experiment;
+    await plugCableIn(cluster.servers);
+    await replicateOver(experiment, CABLE_NETWORK);
+    for (const server of cluster.servers) await expectReplicationFrom(server, cableAddressOf(server));
+
+    await breakCable(experiment);
+    const holder = await cluster.findHolder(STORE_ROLE);
+    await experiment.observe(`Only the main network of ${holder.name}, which holds the store, fails`, () =>
+      holder.unplugDuring(() => experiment.untilServed()),
+    );
+    await cutPowerUntilServed(experiment, await cluster.findHolder(STORE_ROLE));
+
+    await replicateOver(experiment, 'none');
+    for (const server of cluster.servers) await expectReplicationFrom(server, server.address);
+    await removeCable(cluster.servers);
+  },
+};
