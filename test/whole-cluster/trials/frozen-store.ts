@@ -1,5 +1,4 @@
 import { keptAt } from '#libs/storage';
-import { sleep } from '../../../lab/src/checks/expect.js';
 import type { Experiment, Trial } from './experiment.js';
 import { appendDuring } from './shared-files.js';
 
@@ -10,7 +9,6 @@ const WRITING_SECONDS = 66;
 
 async function freezeUntilTakenOver(experiment: Experiment): Promise<void> {
   const holder = await experiment.cluster.findHolder('store-main');
-  await sleep(LEAD_MS);
   await holder.run(`fsfreeze --freeze ${STORE}`);
   await experiment.untilServed();
   await holder.run(`fsfreeze --unfreeze ${STORE}`);
@@ -22,7 +20,11 @@ export const frozenStore: Trial = {
   run: (experiment) =>
     appendDuring(
       experiment,
-      { title: 'The store is frozen until the other server has taken it over', seconds: WRITING_SECONDS },
+      {
+        title: 'The store is frozen until the other server has taken it over',
+        seconds: WRITING_SECONDS,
+        leadMs: LEAD_MS,
+      },
       () => freezeUntilTakenOver(experiment),
     ),
 };

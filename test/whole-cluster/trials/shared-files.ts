@@ -1,6 +1,6 @@
 import { keptAt, usedAt } from '#libs/storage';
 import type { Machine } from '../../../lab/src/install/machine.js';
-import { expect } from '../../../lab/src/checks/expect.js';
+import { expect, sleep } from '../../../lab/src/checks/expect.js';
 import { compareStored } from '../checks/observations.js';
 import { SITE } from '../cluster/layout.js';
 import type { Experiment } from './experiment.js';
@@ -34,21 +34,21 @@ async function runWriters(server: Machine, prefix: string, seconds: number): Pro
   return splitLines(output);
 }
 
-/** Lets both servers append to the same files during an event, and checks that each confirmed line is there once. */
+/**
+ * Lets both servers append to the same files during an event, and checks that each confirmed line is there once. The
+ * writers start `leadMs` before the event.
+ */
 export async function appendDuring(
   experiment: Experiment,
-  { title, seconds }: { readonly title: string; readonly seconds: number },
+  { title, seconds, leadMs = 0 }: { readonly title: string; readonly seconds: number; readonly leadMs?: number },
   event: () => Promise<unknown>,
 ): Promise<void> {
   const { cluster } = experiment;
   const prefix = `shared-${Date.now()}`;
-  const confirmed: string[] = [];
-  await experiment.observe(title, () =>
-    Promise.all([
-      event(),
-      ...cluster.servers.map(async (server) => confirmed.push(...(await runWriters(server, prefix, seconds)))),
-    ]),
-  );
+  const writing = Promise.all(cluster.servers.map((server) => runWriters(server, prefix, seconds)));
+  await Promise.race([sleep(leadMs), writing]);
+  await experiment.observe(title, () => Promise.all([event(), writing]));
+  const confirmed = (await writing).flat();
   const holder = await cluster.findHolder('store-main');
   const stored = splitLines(await holder.run(`cat ${keptAt('main')}/${DATA}/${prefix}.*`));
   const { lost, doubled } = compareStored(confirmed, stored);
