@@ -280,9 +280,13 @@ function planServing(mounted: readonly KeptStore[], observed: ObservedStoreServe
   );
   const isExported = observed.exports === text && exported.every((one) => inForce.has(one));
   if (!isExported) steps.push({ kind: 'write-exports', text, reason: 'exactly these clients may mount' });
-  if (mounted.length > 0 && (isNew || !observed.isServing)) {
+  if (mounted.length > 0 && (isNew || !observed.isServing || observed.hasLostDaemon === true)) {
     const named = floating === undefined ? {} : { name: serverNameOf(floating) };
-    steps.push({ kind: 'serve', ...named, reason: isNew ? 'its settings have changed' : 'it is not running' });
+    steps.push({
+      kind: 'serve',
+      ...named,
+      reason: isNew ? 'its settings have changed' : 'it is not running completely',
+    });
   }
   return steps;
 }

@@ -46,6 +46,8 @@ export interface ObservedStoreServer {
   /** Each active export, as `/path client`. */
   readonly exported: readonly string[];
   readonly isServing: boolean;
+  /** rpc.mountd or nfsdcld has ended. The kernel keeps serving the clients that it knows. */
+  readonly hasLostDaemon?: boolean;
   /** Keyed by store name. */
   readonly fileSystems: Readonly<Record<string, ObservedFileSystem>>;
 }

@@ -79,6 +79,11 @@ export class StoresPart implements MachinePart {
     return this.observed.flatMap(({ id, state }) => (state === 'ready' ? (this.desired.get(id) ?? []) : []));
   }
 
+  /** Makes the next `reconcile` check the stores, even if their interval has not passed. */
+  checkSoon(): void {
+    this.settled = null;
+  }
+
   /** No further step is applied once `isCancelled` returns true. */
   async reconcile(document: MachineState | null, isCancelled = (): boolean => false): Promise<PartResult> {
     const desired = document?.sections?.stores ?? [];

@@ -87,7 +87,7 @@ export class LinuxStoreServer implements StoreServerPort {
       settings: await this.files.read(SETTINGS_FILE),
       exports: await this.files.read(EXPORTS_FILE),
       exported: parseExportTable((await this.files.read(EXPORT_TABLE)) ?? ''),
-      isServing: await this.server.isServing(),
+      ...(await this.server.observe()),
       fileSystems: Object.fromEntries(fileSystems),
     };
   }

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { release } from 'node:os';
+import type { ObservedStoreServer } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
 import type { ModulePort } from '../network/network-port.js';
@@ -16,7 +17,8 @@ const DAEMONS = ['rpc.mountd', 'nfsdcld'] as const;
 type Daemon = (typeof DAEMONS)[number];
 const TIMEOUT_MS = 60_000;
 
-const textOf = (path: string): Promise<string> => readFile(path, 'utf8').catch(() => '');
+const hasThreads = async (): Promise<boolean> =>
+  Number.parseInt(await readFile(`${CONTROL}/threads`, 'utf8').catch(() => ''), 10) > 0;
 
 /** Runs the kernel's NFS server and its two daemons, through systemd if that is running and directly otherwise. */
 export class NfsServer {
@@ -32,15 +34,9 @@ export class NfsServer {
     this.unit = new NfsUnit(runner, files);
   }
 
-  async isServing(): Promise<boolean> {
-    const threads = Number.parseInt(await textOf(`${CONTROL}/threads`), 10);
-    if (!(threads > 0)) return false;
-    const isFirstCheck = this.pids.size === 0;
-    if (!this.isRunning('rpc.mountd')) return false;
-    // A crashed nfsdcld needs a restart, or new clients lose their locks at the next failover. One that never ran may be
-    // disabled on purpose, and restarts would not end.
-    if (isFirstCheck) this.isRunning('nfsdcld');
-    return !this.pids.has('nfsdcld') || this.isRunning('nfsdcld');
+  async observe(): Promise<Pick<ObservedStoreServer, 'isServing' | 'hasLostDaemon'>> {
+    const isServing = await hasThreads();
+    return { isServing, hasLostDaemon: isServing && this.hasLostDaemon() };
   }
 
   /**
@@ -69,6 +65,15 @@ export class NfsServer {
     if (hasSystemd()) await this.unit.forgetName();
   }
 
+  private hasLostDaemon(): boolean {
+    const isFirstCheck = this.pids.size === 0;
+    if (!this.isRunning('rpc.mountd')) return true;
+    // A crashed nfsdcld needs a restart, or new clients lose their locks at the next failover. One that never ran may be
+    // disabled on purpose, and restarts would not end.
+    if (isFirstCheck) this.isRunning('nfsdcld');
+    return this.pids.has('nfsdcld') && !this.isRunning('nfsdcld');
+  }
+
   private isRunning(daemon: Daemon): boolean {
     const knownPid = this.pids.get(daemon);
     if (knownPid !== undefined && isDaemon(String(knownPid), [daemon])) return true;
@@ -94,7 +99,7 @@ export class NfsServer {
   }
 
   private async endByHand(): Promise<void> {
-    if (Number.parseInt(await textOf(`${CONTROL}/threads`), 10) > 0) await this.run('rpc.nfsd', '0');
+    if (await hasThreads()) await this.run('rpc.nfsd', '0');
     for (const pid of findDaemons(DAEMONS)) {
       try {
         process.kill(pid, 'SIGTERM');

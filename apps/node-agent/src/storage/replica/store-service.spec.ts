@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import type { KeptStore } from '#libs/contracts';
 import type { StoreServerPort } from '#libs/host';
 import { FakeHost } from '#libs/testing';
@@ -72,4 +72,28 @@ it('serves a store before it looks after the directories of its sites', async ()
   expect(await service.trouble(STORE.name)).toBeNull();
   const { steps } = await service.keep(documentOf(1, {}), () => [{ ...STORE, folders }]);
   expect(steps[0]).toContain('create directories');
+});
+
+it.each([
+  ['has stopped', { isServing: false }, 'The NFS server is not running.'],
+  ['still serves without one of its daemons', { hasLostDaemon: true }, null],
+])('restarts an NFS server that %s before the next routine check', async (_name, fault, trouble) => {
+  const host = new FakeHost();
+  const path = await mkdtemp(join(tmpdir(), 'directorate-store-'));
+  onTestFinished(() => rm(path, { recursive: true }));
+  const options = { storeServer: host.storeServer, folder: new StateDirectory(path), clock: new FakeClock() };
+  const stores = new StoresPart({
+    ...options,
+    checkEveryMs: 10_000,
+    readReplicaBytes: () => 0,
+    onChange: () => undefined,
+  });
+  const service = new StoreService(stores, host, { endUsers: () => undefined, unmount: () => Promise.resolve() });
+  const keep = async () => (await service.keep(documentOf(1, {}), () => [STORE])).steps;
+  await keep();
+  const broken = { ...(await host.storeServer.observe([STORE], [])), ...fault };
+  vi.spyOn(host.storeServer, 'observe').mockResolvedValueOnce(broken).mockResolvedValueOnce(broken);
+
+  expect(await service.trouble(STORE.name)).toBe(trouble);
+  expect(await keep()).toEqual(['start the NFS server']);
 });

@@ -16,7 +16,7 @@ export class StoreService {
   private readonly mutex = new Mutex();
 
   constructor(
-    private readonly stores: Pick<StoresPart, 'reconcile'>,
+    private readonly stores: Pick<StoresPart, 'reconcile' | 'checkSoon'>,
     private readonly host: Pick<Host, 'storeServer' | 'mounts'>,
     private readonly drbd: Pick<ReplicaPort, 'endUsers' | 'unmount'>,
   ) {}
@@ -52,7 +52,10 @@ export class StoreService {
     const mount = mountAt(await this.host.mounts.list(), keptAt(store));
     if (mount === undefined) return 'The store is not mounted.';
     if (isReadOnly(mount)) return 'Its file system has become read-only: see dmesg.';
-    return (await this.host.storeServer.observe([], [])).isServing ? null : 'The NFS server is not running.';
+    const { isServing, hasLostDaemon = false } = await this.host.storeServer.observe([], []);
+    // The next routine check would come later than the outage tolerance, so the store would fail over instead.
+    if (!isServing || hasLostDaemon) this.stores.checkSoon();
+    return isServing ? null : 'The NFS server is not running.';
   }
 
   /** Stops the NFS server before unmounting, so that clients wait instead of getting errors about missing files. */
