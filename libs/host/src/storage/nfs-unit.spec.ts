@@ -53,6 +53,13 @@ describe(NfsUnit.name, () => {
     expect(verbs.slice(2)).toEqual(['stop']);
   });
 
+  it('waits for a start that somebody else has begun, and then restarts the server', async () => {
+    const { unit, verbs, failing } = makeUnit();
+    failing.add('stop');
+    await unit.start('store-1');
+    expect(verbs).toEqual(['daemon-reload', 'stop', 'start', 'stop', 'restart']);
+  });
+
   it('repeats a reload that failed', async () => {
     const { unit, verbs, failing } = makeUnit();
     failing.add('daemon-reload');

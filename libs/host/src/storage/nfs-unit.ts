@@ -38,7 +38,7 @@ export class NfsUnit {
 
   async start(name?: string): Promise<void> {
     await this.installDropIn(name);
-    if (name !== undefined) await this.systemctl('stop', UNIT, TRACKING_UNIT);
+    if (name !== undefined) await this.stopAfterPendingStart();
     await this.systemctl('restart', UNIT);
   }
 
@@ -59,6 +59,17 @@ export class NfsUnit {
   async forgetName(): Promise<void> {
     const text = await this.files.read(this.dropIn);
     if (text !== null && text !== WAITING) await this.removeDropIn();
+  }
+
+  /** A plain stop would cancel a restart that an admin or a package's upgrade has begun, and make their command fail. */
+  private async stopAfterPendingStart(): Promise<void> {
+    try {
+      await this.systemctl('stop', '--job-mode=fail', UNIT, TRACKING_UNIT);
+    } catch {
+      // This joins the pending job, and returns when that has ended.
+      await this.systemctl('start', UNIT).catch(() => undefined);
+      await this.systemctl('stop', UNIT, TRACKING_UNIT);
+    }
   }
 
   private async installDropIn(name: string | undefined): Promise<void> {
