@@ -15,7 +15,7 @@ const DRBD_PORT = 7484;
 const untilReplicaIs = ({ api }: WholeCluster, wanted: string): Promise<void> =>
   until(`the replica to be ${wanted}`, async () => {
     const state = (await api.byName<Schemas['StoreView']>('/stores', 'main'))?.status.replica?.state;
-    waitUnless(state === wanted, `The replica is ${state}.`);
+    waitUnless((state ?? 'removed') === wanted, `The replica is ${state}.`);
   });
 
 async function expectReplicationFrom(server: Machine, address: string): Promise<void> {
@@ -34,6 +34,7 @@ async function replicateOver(experiment: Experiment, network: string): Promise<v
     await handOver(experiment, STORE_ROLE);
   const impact = await experiment.observe(`The replication network becomes ${network}`, async () => {
     await cluster.cli(`stores unreplicate main ${WAIT}`);
+    await untilReplicaIs(cluster, 'removed');
     await cluster.cli(`ha enable --replication-network ${network} --accept-warnings --skip-drill --wait`);
   });
   expectNoFailedRequest('The change of the replication network', impact);

@@ -50,6 +50,8 @@ export function findReplicationObstacles(facts: Facts, layout: Layout, keptNetwo
       `${first.name} hosts no store, and only a store uses the replication network. Leave it out.`,
     );
   const staying = findStayingReplica(facts, layout);
+  if (staying?.phase === 'ending')
+    return [`The replica of the store ${store.name} is still being removed. Try again in a minute.`];
   if (staying !== null)
     return obstacleIf(
       network === null ? keptNetwork !== null : !usesNetwork(staying, network),
