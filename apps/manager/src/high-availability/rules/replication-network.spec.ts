@@ -60,6 +60,7 @@ describe(findReplicationObstacles.name, () => {
     ['hosts no store', factsWith(null, { stores: [] }), {}, null],
     ['already replicates between 10.0.0.1 and 10.0.0.2', factsWith('10.0.0'), {}, null],
     ['already replicates between 10.9.0.1', factsWith('10.9.0'), { replicationNetwork: null }, CABLE],
+    ['is still being removed', factsWith('10.0.0', {}, 'ending'), {}, null],
     ['but it has 10.9.0.6.', factsWith(null), { addresses: ['10.0.0.5', '10.9.0.6'] }, null],
     ['but it has 10.9.0.80.', factsWith(null, { virtualIps: ['10.9.0.80'] }), {}, null],
     ['but it has 10.9.0.25.', factsWith(null), { mailAddress: '10.9.0.25' }, null],

@@ -129,6 +129,14 @@ describe(judgeSms.name, () => {
     expect(worstOf(judgeSms(status as SmsStatusView)).state).toBe(expected);
   });
 
+  it('is degraded while the database refuses writes, although every gateway and link reports that it works', () => {
+    const links = [{ name: 'provider', state: 'up', reason: '', nodes: [] }];
+    const status = { gateways: [{ state: 'serving' }], links, queue: { messages: 0, oldestSeconds: null } };
+    const judge = (areWritesRefused: boolean) =>
+      worstOf(judgeSms(status as unknown as SmsStatusView, areWritesRefused));
+    expect([judge(false).state, judge(true).state]).toEqual(['up', 'degraded']);
+  });
+
   it.each([
     [['standby', 'standby'], 1, 'degraded'],
     [['standby', 'connecting'], null, 'degraded'],

@@ -167,7 +167,10 @@ export class HealthService {
         mail === null || leftOutIds.has(mail.service.id)
           ? []
           : excuse(mail.service.id, judgeMail(mail, startingIds.has(mail.service.id))),
-      sms: machines.some(isGateway) && !this.rehearsal.isOn ? judgeSms(await this.sms.read()) : [],
+      sms:
+        machines.some(isGateway) && !this.rehearsal.isOn
+          ? judgeSms(await this.sms.read(), this.writeProbe.refusal() !== null)
+          : [],
       redundancy: [
         ...roles.flatMap((role) => excuse(role.id, judgeRole(role, startingIds.has(role.id)))),
         ...voters,

@@ -8,8 +8,16 @@ const MOVE_SECONDS = 5;
 const isMoving = ({ state, nodes }: SmsLinkStatusView): boolean =>
   state === 'down' && nodes.length > 0 && nodes.every((node) => node.state !== 'failed' && node.state !== 'paused');
 
-/** SMS is down if no gateway accepts messages, or if no link can send them. */
-export function judgeSms({ gateways, links, queue }: SmsStatusView): Condition[] {
+const JOURNAL_REFUSES: Condition = {
+  state: 'degraded',
+  reason: "The SMS journal accepts no writes, so messages may wait in the gateways' spools.",
+};
+
+/**
+ * SMS is down if no gateway accepts messages, or if no link can send them. The gateways' reports do not show a database
+ * that refuses writes, because they still fit into the pages of a full disk.
+ */
+export function judgeSms({ gateways, links, queue }: SmsStatusView, areWritesRefused = false): Condition[] {
   if (gateways.length === 0) return [];
   const refusal = gatewaysDown({ gateways });
   // Without a gateway, every link is down too.
@@ -24,5 +32,6 @@ export function judgeSms({ gateways, links, queue }: SmsStatusView): Condition[]
       : { state: 'degraded', reason: refusal.message },
     ...linkAlarms.map(({ message }): Condition => ({ state: canSend ? 'degraded' : 'down', reason: message })),
     ...(backlog === null ? [] : [{ state: 'degraded', reason: backlog.message } as const]),
+    ...(areWritesRefused ? [JOURNAL_REFUSES] : []),
   ];
 }
