@@ -86,7 +86,7 @@ export async function eventually<T>(
 }
 
 /** Waits for all promises, even if one rejects, so that no work is still running when the next step starts. */
-export async function together(works: readonly Promise<void>[]): Promise<void> {
+export async function together(works: readonly Promise<unknown>[]): Promise<void> {
   const outcomes = await Promise.allSettled(works);
   const errors = outcomes.flatMap((outcome): unknown[] => (outcome.status === 'rejected' ? [outcome.reason] : []));
   if (errors.length > 0) throw new AggregateError(errors, errors.map(String).join('\n'));

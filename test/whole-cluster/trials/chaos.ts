@@ -38,7 +38,7 @@ async function runFault(
     sleep(purgeAfterMs)
       .then(() => purges.edit())
       .then(() => purges.purge(way));
-  const inject = (): Promise<unknown> => Promise.all([fault.inject(), purge()]);
+  const inject = (): Promise<unknown> => Promise.all([fault.inject(() => experiment.clients.wake()), purge()]);
   await purges.warmUp();
   try {
     await experiment.observe(`${fault.title} (purge by ${way}${hasBackup ? ', backup' : ''})`, () =>

@@ -12,8 +12,11 @@ export type Pick = <T>(items: readonly T[]) => T;
 export interface Fault {
   readonly machine: Machine;
   readonly title: string;
-  /** Causes the fault, and removes its cause after a while. It repairs nothing that the cluster should repair. */
-  inject(): Promise<unknown>;
+  /**
+   * Causes the fault, and removes its cause after a while. It repairs nothing that the cluster should repair. A fault
+   * that only the less frequent clients would notice calls `wakeClients` while it lasts.
+   */
+  inject(wakeClients: () => void): Promise<unknown>;
 }
 
 /** Shorter than the outage tolerance, about as long, and long enough for every role to move. */
@@ -140,7 +143,11 @@ const SINGLE_FAULTS: Faults = {
     return {
       machine: server,
       title: `The disk of ${server.name} is full for ${seconds} s`,
-      inject: () => fillDiskDuring(server, () => sleep(seconds * 1000)),
+      inject: (wakeClients) =>
+        fillDiskDuring(server, () => {
+          wakeClients();
+          return sleep(seconds * 1000);
+        }),
     };
   },
 
@@ -209,14 +216,11 @@ export const FAULTS: Faults = {
     let second = first;
     while (second.machine === first.machine) second = await pick(Object.values(ofMachines))(cluster, pick);
     const seconds = pick(OVERLAP_SECONDS);
-    const injectAfter = async (fault: Fault, ms: number): Promise<void> => {
-      await sleep(ms);
-      await fault.inject();
-    };
     return {
       machine: first.machine,
       title: `${first.title}; after ${seconds} s: ${second.title}`,
-      inject: () => together([injectAfter(first, 0), injectAfter(second, seconds * 1000)]),
+      inject: (wakeClients) =>
+        together([first.inject(wakeClients), sleep(seconds * 1000).then(() => second.inject(wakeClients))]),
     };
   },
 };

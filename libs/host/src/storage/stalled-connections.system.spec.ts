@@ -30,7 +30,7 @@ describe.runIf(process.getuid?.() === 0)(resetStalledConnections.name, () => {
       const table = `table inet stalled_${port}`;
       const drop = `iif lo tcp sport ${stalled.localPort} tcp dport ${port} drop`;
       await nft(`${table} { chain input { type filter hook input priority 0; ${drop}; }; }`);
-      onTestFinished(async () => void (await nft(`delete ${table}`)));
+      onTestFinished(() => nft(`delete ${table}`).then(() => undefined));
       stalled.write('a request');
       const working = await open();
 
