@@ -1,12 +1,19 @@
 import type { Browser, Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
 import { ObservationStore } from '../../../apps/manager/src/fleet/observations/observation-store.js';
 import { TestCluster } from '../../e2e/harness/cluster.js';
 import type { TestManager } from '../../e2e/harness/manager.js';
 import { queueTls } from '../../e2e/harness/queue-tls.js';
 import type { Stores } from '../../e2e/harness/stores.js';
 import { KeepingNode, PatientArbiter } from '../../e2e/redundancy/keeping-node.js';
-import { openBrowser, originOf, PATIENCE_MS, takePicture, tellPageOnFailure } from '../../shared/clients/browser.js';
+import {
+  logInAs,
+  openBrowser,
+  originOf,
+  PATIENCE_MS,
+  takePicture,
+  tellPageOnFailure,
+} from '../../shared/clients/browser.js';
 import { openAdminPage } from '../harness/admin-page.js';
 import { expectFit } from '../harness/looks.js';
 import { openMenu } from '../harness/menu.js';
@@ -240,6 +247,27 @@ describe('redundancy in the panel', () => {
     await row.getByText('120 ms', { exact: true }).click();
     await row.getByRole('listitem').filter({ hasText: 'Stop on the former holder: ' }).waitFor();
     await expectFit(page, 'redundancy-switches');
+  });
+
+  it('shows a viewer the steps of a move inside their column', async () => {
+    const admin = await manager.logIn();
+    await admin.post('/users', { name: 'night-shift', password: 'good for one login', spec: { role: 'viewer' } });
+    await manager.firstLogIn('night-shift', 'good for one login', 'a password of their own');
+    const viewer = await browser.newPage({ baseURL: originOf(manager.server), viewport: { width: 1280, height: 800 } });
+    onTestFinished(() => viewer.close());
+    await logInAs(viewer, 'night-shift', 'a password of their own');
+    await openMenu(viewer, 'High availability', 'Failover history');
+    await viewer.getByText('120 ms', { exact: true }).click();
+    const steps = viewer.locator('details[open] ol');
+    const rightEdgeOf = async (part: Locator): Promise<number> => {
+      const { x = Number.NaN, width = 0 } = (await part.boundingBox()) ?? {};
+      return x + width;
+    };
+    expect(await rightEdgeOf(steps)).toBeLessThanOrEqual(await rightEdgeOf(viewer.locator('td', { has: steps })));
+    expect(await rightEdgeOf(viewer.locator('table'))).toBeLessThanOrEqual(
+      await rightEdgeOf(viewer.locator('.column-table')),
+    );
+    await expectFit(viewer, 'redundancy-switches-of-a-viewer');
   });
 
   it('says what a maintenance moves, and starts one that costs the majority only when told twice', async () => {
