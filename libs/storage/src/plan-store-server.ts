@@ -282,11 +282,8 @@ function planServing(mounted: readonly KeptStore[], observed: ObservedStoreServe
   if (!isExported) steps.push({ kind: 'write-exports', text, reason: 'exactly these clients may mount' });
   if (mounted.length > 0 && (isNew || !observed.isServing || observed.hasLostDaemon === true)) {
     const named = floating === undefined ? {} : { name: serverNameOf(floating) };
-    steps.push({
-      kind: 'serve',
-      ...named,
-      reason: isNew ? 'its settings have changed' : 'it is not running completely',
-    });
+    const fault = observed.isServing ? 'rpc.mountd or nfsdcld has ended' : 'it is not running';
+    steps.push({ kind: 'serve', ...named, reason: isNew ? 'its settings have changed' : fault });
   }
   return steps;
 }

@@ -117,7 +117,7 @@ export function composeStorage(context: StorageContext): Storage {
   const nfsClients = new LinuxNfsClients();
   const isSilent = (addresses: readonly string[]): Promise<boolean> => isNodeSilent(context.dialer, addresses);
   const deadClients = new DeadClients({ clients: nfsClients, isSilent, log });
-  const service = new StoreService(stores, host, drbd);
+  const service = new StoreService(stores, host, drbd, clock);
   const driver = new StoreDriver({
     drbd,
     service,

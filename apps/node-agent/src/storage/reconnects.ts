@@ -8,7 +8,8 @@ const ATTEMPT_EVERY_MS = 100;
 
 /**
  * Reconnects to a replicated store as soon as its new holder accepts connections. Left alone, TCP would wait up to as
- * long again as the store was down, and could miss the grace period for reclaiming locks.
+ * long again as the store was down, and could miss the grace period for reclaiming locks. After an outage of more than
+ * the NFS lease, the kernel has closed the connection itself, and its own attempts find the new holder.
  */
 export class Reconnects {
   private readonly watches = new Map<string, AbortController>();

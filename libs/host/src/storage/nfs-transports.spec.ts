@@ -1,7 +1,6 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { setTimeout as wait } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import type { CommandRunner } from '../command/command-runner.js';
 import { NfsTransports } from './nfs-transports.js';
@@ -30,14 +29,9 @@ async function connectTo(servers: string[], holdFirstWrite: () => Promise<unknow
   return { transports: new NfsTransports(runner, switches), readServers };
 }
 
-it('does not let a waiting reconnect undo the move to another server', async () => {
-  let move: Promise<void> | undefined;
-  const { transports, readServers } = await connectTo([FLOATING, OTHER], () => {
-    move = transports.redirect(FLOATING, HOLDER);
-    return wait(200);
-  });
-  await transports.redirect(FLOATING, FLOATING);
-  await move;
+it('moves only the connections to the former address', async () => {
+  const { transports, readServers } = await connectTo([FLOATING, OTHER], () => Promise.resolve());
+  await transports.redirect(FLOATING, HOLDER);
   expect(await readServers()).toEqual([HOLDER, OTHER]);
 });
 

@@ -10,21 +10,12 @@ const WRITE_MS = 3000;
 
 /** The connections of the kernel's NFS client. Linux 5.14 and later can change their server address. */
 export class NfsTransports {
-  private lastRedirect: Promise<unknown> = Promise.resolve();
-
   constructor(
     private readonly runner: CommandRunner,
     private readonly switches: string = SWITCHES,
   ) {}
 
-  /** Redirects run one at a time, because a write that is still waiting would undo a later one. */
-  redirect(from: string, to: string): Promise<void> {
-    const done = this.lastRedirect.then(() => this.replaceAddress(from, to));
-    this.lastRedirect = done.catch(() => undefined);
-    return done;
-  }
-
-  private async replaceAddress(from: string, to: string): Promise<void> {
+  async redirect(from: string, to: string): Promise<void> {
     for (const group of await readdir(this.switches)) {
       for (const transport of await readdir(`${this.switches}/${group}`).catch(() => [])) {
         const path = `${this.switches}/${group}/${transport}/dstaddr`;

@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { DomainError } from '#libs/errors';
 import type { CommandRunner } from '../command/command-runner.js';
 import { LinuxFiles } from '../files/file-port.js';
 import { NfsUnit } from './nfs-unit.js';
@@ -53,11 +54,20 @@ describe(NfsUnit.name, () => {
     expect(verbs.slice(2)).toEqual(['stop']);
   });
 
-  it('waits for a start that somebody else has begun, and then restarts the server', async () => {
-    const { unit, verbs, failing } = makeUnit();
-    failing.add('stop');
-    await unit.start('store-1');
-    expect(verbs).toEqual(['daemon-reload', 'stop', 'start', 'stop', 'restart']);
+  it.each([
+    [
+      'command-failed',
+      ['start nfs-server.service', 'stop nfs-server.service nfsdcld.service', 'restart nfs-server.service'],
+    ],
+    ['command-timeout', []],
+  ] as const)('after a %s of a stop that cancels no pending job, runs %j', async (code, expected) => {
+    const lines: string[] = [];
+    const run: CommandRunner['run'] = ({ args }) => {
+      lines.push(args.join(' '));
+      return args.includes('--job-mode=fail') ? Promise.reject(new DomainError(code, code)) : Promise.resolve(DONE);
+    };
+    await Promise.allSettled([new NfsUnit({ run }, new LinuxFiles(), makeUnit().dropIn).start('store-1')]);
+    expect(lines).toEqual(['daemon-reload', 'stop --job-mode=fail nfs-server.service', ...expected]);
   });
 
   it('repeats a reload that failed', async () => {

@@ -1,5 +1,6 @@
 import { chmod } from 'node:fs/promises';
 import { dirname } from 'node:path';
+import { DomainError } from '#libs/errors';
 import { EXPORT_ROOT } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
@@ -29,6 +30,7 @@ const dropInText = (name: string | undefined): string =>
  */
 export class NfsUnit {
   private hasPrepared = false;
+  private isStandby = false;
 
   constructor(
     private readonly runner: CommandRunner,
@@ -38,7 +40,12 @@ export class NfsUnit {
 
   async start(name?: string): Promise<void> {
     await this.installDropIn(name);
-    if (name !== undefined) await this.stopAfterPendingStart();
+    if (name !== undefined) {
+      // A standby runs no server that anybody could be restarting, so its failover saves this call.
+      if (!this.isStandby) await this.stopAfterPendingStart();
+      await this.systemctl('stop', UNIT, TRACKING_UNIT);
+    }
+    this.isStandby = false;
     await this.systemctl('restart', UNIT);
   }
 
@@ -50,6 +57,7 @@ export class NfsUnit {
 
   /** Also stops what Debian starts at boot or when the package is installed, so that a failover need not. */
   async prepareStandby(name: string): Promise<void> {
+    this.isStandby = true;
     if (this.hasPrepared && (await this.files.read(this.dropIn)) === dropInText(name)) return;
     await this.systemctl('stop', UNIT, TRACKING_UNIT);
     await this.installDropIn(name);
@@ -64,11 +72,11 @@ export class NfsUnit {
   /** A plain stop would cancel a restart that an admin or a package's upgrade has begun, and make their command fail. */
   private async stopAfterPendingStart(): Promise<void> {
     try {
-      await this.systemctl('stop', '--job-mode=fail', UNIT, TRACKING_UNIT);
-    } catch {
+      await this.systemctl('stop', '--job-mode=fail', UNIT);
+    } catch (error) {
+      if (!(error instanceof DomainError) || error.code !== 'command-failed') throw error;
       // This joins the pending job, and returns when that has ended.
       await this.systemctl('start', UNIT).catch(() => undefined);
-      await this.systemctl('stop', UNIT, TRACKING_UNIT);
     }
   }
 

@@ -6,11 +6,15 @@ const STALLED_BACKOFF = 2;
 /** A server that is only slow still acknowledges the mount checks, which come every few seconds. */
 const STALLED_SILENCE_MS = 10_000;
 
+/** TCP also backs off while a busy server's receive window is full, but no data is unacknowledged then. */
+const isRetransmitting = (line: string): boolean =>
+  readField(line, 'backoff') >= STALLED_BACKOFF && readField(line, 'unacked') > 0;
+
 /** Returns the local ends of the connections in a listing of `runSs` whose peer no longer acknowledges data. */
 export const findStalledEnds = (listing: string): string[] =>
   listing
     .split('\n')
-    .filter((line) => readField(line, 'backoff') >= STALLED_BACKOFF || readField(line, 'lastack') >= STALLED_SILENCE_MS)
+    .filter((line) => isRetransmitting(line) || readField(line, 'lastack') >= STALLED_SILENCE_MS)
     .flatMap((line) => line.trim().split(/\s+/)[2] ?? []);
 
 /**

@@ -14,8 +14,8 @@ const JOURNAL_REFUSES: Condition = {
 };
 
 /**
- * SMS is down if no gateway accepts messages, or if no link can send them. The gateways' reports do not show a database
- * that refuses writes, because they still fit into the pages of a full disk.
+ * SMS is down if no gateway accepts messages, or if no link can send them. A full disk refuses new messages, but the
+ * gateways' status updates still succeed, so their reports look healthy.
  */
 export function judgeSms({ gateways, links, queue }: SmsStatusView, areWritesRefused = false): Condition[] {
   if (gateways.length === 0) return [];

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { KeptStore } from '#libs/contracts';
 import type { StoreServerPort } from '#libs/host';
+import { keptAt } from '#libs/storage';
 import { FakeHost } from '#libs/testing';
 import { StateDirectory } from '../../shared/state-directory.js';
 import { FakeClock } from '../../testing/fake-clock.js';
@@ -19,6 +20,8 @@ const STORE: KeptStore = {
   clients: [{ address: '192.0.2.11', isStore: false }],
   folders: [],
 };
+
+const DRBD = { endUsers: () => undefined, unmount: () => Promise.resolve() };
 
 it('does not restart the NFS server if the store is given up during a check', async () => {
   const path = await mkdtemp(join(tmpdir(), 'directorate-store-'));
@@ -46,7 +49,7 @@ it('does not restart the NFS server if the store is given up during a check', as
     readReplicaBytes: () => 0,
     onChange: () => undefined,
   });
-  const service = new StoreService(stores, host, { endUsers: () => undefined, unmount: () => Promise.resolve() });
+  const service = new StoreService(stores, host, DRBD, new FakeClock());
   const keep = (): Promise<unknown> => service.keep(documentOf(1, {}), () => (isHolder ? [STORE] : null));
   await keep();
   expect(applied.splice(0)).toContain('serve');
@@ -61,7 +64,7 @@ it('serves a store before it looks after the directories of its sites', async ()
   onTestFinished(() => rm(path, { recursive: true }));
   const options = { storeServer: host.storeServer, folder: new StateDirectory(path), clock: new FakeClock() };
   const stores = new StoresPart({ ...options, checkEveryMs: 0, readReplicaBytes: () => 0, onChange: () => undefined });
-  const service = new StoreService(stores, host, { endUsers: () => undefined, unmount: () => Promise.resolve() });
+  const service = new StoreService(stores, host, DRBD, new FakeClock());
   await service.keep(documentOf(1, {}), () => [STORE]);
   await service.keep(documentOf(1, {}), () => []);
 
@@ -88,7 +91,7 @@ it.each([
     readReplicaBytes: () => 0,
     onChange: () => undefined,
   });
-  const service = new StoreService(stores, host, { endUsers: () => undefined, unmount: () => Promise.resolve() });
+  const service = new StoreService(stores, host, DRBD, new FakeClock());
   const keep = async () => (await service.keep(documentOf(1, {}), () => [STORE])).steps;
   await keep();
   const broken = { ...(await host.storeServer.observe([STORE], [])), ...fault };
@@ -96,4 +99,18 @@ it.each([
 
   expect(await service.trouble(STORE.name)).toBe(trouble);
   expect(await keep()).toEqual(['start the NFS server']);
+});
+
+it('reports a daemon that stays missing, so that the store fails over', async () => {
+  const [host, clock] = [new FakeHost(), new FakeClock()];
+  const service = new StoreService({ reconcile: vi.fn(), checkSoon: vi.fn() }, host, DRBD, clock);
+  vi.spyOn(host.mounts, 'list').mockResolvedValue([
+    { source: '', target: keptAt('main'), type: 'ext4', options: ['rw'] },
+  ]);
+  const damaged = { ...(await host.storeServer.observe([], [])), isServing: true, hasLostDaemon: true };
+  vi.spyOn(host.storeServer, 'observe').mockResolvedValue(damaged);
+
+  expect(await service.trouble('main')).toBeNull();
+  clock.pass(10_000);
+  expect(await service.trouble('main')).toBe('rpc.mountd or nfsdcld is not running.');
 });

@@ -2,8 +2,12 @@ import type { KeptStore, MachineState } from '#libs/contracts';
 import type { Host, ReplicaPort } from '#libs/host';
 import { DRBD, EXPORT_ROOT, isReadOnly, keptAt, mountAt, planStoreStart, type StoreServerStep } from '#libs/storage';
 import type { PartResult } from '../../machine-state/part.js';
+import type { Clock } from '../../shared/clock.js';
 import { Mutex } from '../../shared/mutex.js';
 import type { StoresPart } from '../stores.part.js';
+
+/** The kernel serves without its daemons only for a while, so the store moves if their restart takes longer. */
+const DAEMON_RESTART_MS = 10_000;
 
 /** Returns the store as its holder mounts it: on the DRBD device. */
 export const onDrbd = (store: KeptStore): KeptStore => ({ ...store, backing: { kind: 'device', path: DRBD.device } });
@@ -14,11 +18,13 @@ export const onDrbd = (store: KeptStore): KeptStore => ({ ...store, backing: { k
  */
 export class StoreService {
   private readonly mutex = new Mutex();
+  private daemonLostAtMs: number | null = null;
 
   constructor(
     private readonly stores: Pick<StoresPart, 'reconcile' | 'checkSoon'>,
     private readonly host: Pick<Host, 'storeServer' | 'mounts'>,
     private readonly drbd: Pick<ReplicaPort, 'endUsers' | 'unmount'>,
+    private readonly clock: Pick<Clock, 'monotonicMs'>,
   ) {}
 
   /** `choose` is called once the lock is held. If it returns null, nothing is touched. */
@@ -47,7 +53,7 @@ export class StoreService {
     });
   }
 
-  /** Returns why clients are not being served, or null if they are. */
+  /** Returns why clients are not being served, or null if they are. The next `keep` restarts a damaged NFS server. */
   async trouble(store: string): Promise<string | null> {
     const mount = mountAt(await this.host.mounts.list(), keptAt(store));
     if (mount === undefined) return 'The store is not mounted.';
@@ -55,7 +61,10 @@ export class StoreService {
     const { isServing, hasLostDaemon = false } = await this.host.storeServer.observe([], []);
     // The next routine check would come later than the outage tolerance, so the store would fail over instead.
     if (!isServing || hasLostDaemon) this.stores.checkSoon();
-    return isServing ? null : 'The NFS server is not running.';
+    const nowMs = this.clock.monotonicMs();
+    this.daemonLostAtMs = hasLostDaemon ? (this.daemonLostAtMs ?? nowMs) : null;
+    if (!isServing) return 'The NFS server is not running.';
+    return nowMs - (this.daemonLostAtMs ?? nowMs) < DAEMON_RESTART_MS ? null : 'rpc.mountd or nfsdcld is not running.';
   }
 
   /** Stops the NFS server before unmounting, so that clients wait instead of getting errors about missing files. */
