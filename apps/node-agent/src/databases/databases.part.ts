@@ -33,7 +33,7 @@ export class DatabasesPart implements MachinePart {
       if (trouble !== null) throw new Error(trouble);
       void this.services.get(role.id)?.refresh();
     },
-    serve: (role, term) => this.check(role, (member, wanted) => member.serve(wanted, term)),
+    serve: (role, term, isLeaving) => this.check(role, (member, wanted) => member.serve(wanted, term, isLeaving)),
     prepareHandover: (role) =>
       this.check(role, (member, wanted) =>
         member.prepareHandover(

@@ -136,6 +136,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     isAssigned: (address) =>
       context.ownAddresses().some((one) => one.device !== 'lo' && canonicalAddress(one.address) === address),
     repairAddresses: () => roles.repair(),
+    clock: context.clock,
   });
   const standbyData: StandbyDataNode = new StandbyDataNode({
     ...context,

@@ -2,6 +2,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { expect, it, vi } from 'vitest';
 import type { RoleCandidate, WriterRole } from '#libs/contracts';
 import type { RoleDriver, Term } from '#libs/redundancy';
+import { FakeClock } from '../../testing/fake-clock.js';
 import { SegmentChecks, type SegmentChecksOptions } from './segment-checks.js';
 
 const [LAN, CABLE, GATEWAY, ALIAS] = ['10.0.0.2', '10.0.1.2', '10.0.0.254', '10.0.0.50'];
@@ -46,6 +47,7 @@ it.each<[string, Partial<typeof WELL>, string]>([
     nodesWithoutLink: () => withoutLink,
     isAssigned: () => false,
     repairAddresses: () => Promise.resolve(),
+    clock: new FakeClock(),
   });
   const trouble = await checks.around(READY).standBy(ROLE, { holderId: null, epoch, record: null, isKnown: true });
   expect(trouble ?? 'ready').toContain(verdict);
@@ -74,6 +76,7 @@ it.each([
       if (repair === 'fails') throw new Error('No such device');
       isAssigned = repair === 'works';
     },
+    clock: new FakeClock(),
   });
   const serving = { serve: () => Promise.resolve(null) } as unknown as RoleDriver;
   expect(await checks.around(serving).serve(ROLE, {} as Term)).toBe(trouble);
@@ -88,4 +91,20 @@ it.each([
   const driver = new SegmentChecks({ isSilent } as SegmentChecksOptions).around({ ...READY, dropStandby });
   await driver.dropStandby?.(ROLE, { addresses: [LAN, CABLE] } as RoleCandidate);
   expect(dropStandby).toHaveBeenCalledTimes(drops);
+});
+
+it('expects a role to leave a dead port for three leases, and again after the port has worked', async () => {
+  const [clock, role] = [new FakeClock(), { ...ROLE, leaseSeconds: 3 }];
+  let hasLink = true;
+  const baseAddresses = () => (hasLink ? [{ device: 'eth0', address: '10.0.0.1', prefixLength: 24, mac: null }] : []);
+  const options = { clock, baseAddresses, heartbeats: () => [], nodesWithoutLink: () => [], isAssigned: () => true };
+  const answers: unknown[] = [];
+  const serve: RoleDriver['serve'] = async (_role, _term, isLeaving) => (answers.push(await isLeaving?.()), null);
+  const driver = new SegmentChecks(options as unknown as SegmentChecksOptions).around({ ...READY, serve });
+  for (const isLinked of [true, false, false, false, true, false]) {
+    hasLink = isLinked;
+    await driver.serve(role, {} as Term);
+    clock.pass(5000);
+  }
+  expect(answers).toEqual([false, true, true, false, false, true]);
 });

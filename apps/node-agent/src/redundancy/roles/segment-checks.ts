@@ -3,6 +3,7 @@ import { isInNetwork } from '#libs/domain';
 import type { NetworkPort } from '#libs/host';
 import type { RoleAddress, RoleDriver } from '#libs/redundancy';
 import type { OwnAddress } from '../../machine/machine-facts.js';
+import type { Clock } from '../../shared/clock.js';
 import type { Heartbeat } from '../heartbeats/heartbeats.js';
 
 export interface SegmentChecksOptions {
@@ -19,6 +20,7 @@ export interface SegmentChecksOptions {
   readonly isAssigned: (address: string) => boolean;
   /** Puts back the addresses of roles that another program has removed. */
   readonly repairAddresses: () => Promise<void>;
+  readonly clock: Pick<Clock, 'monotonicMs'>;
 }
 
 /** Documentation addresses (RFC 5737, RFC 3849), used only to find the default gateway. No packet is sent to them. */
@@ -26,10 +28,13 @@ const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
 
 /** The time for two lost pings and an unanswered neighbour probe. */
 const DEAFNESS_LAG_MS = 3000;
+/** A role leaves a dead port after one lease. If it is still there after this many, no other node can take it. */
+const LEAVING_LEASES = 3;
 
 /** Checks what a lease cannot show: that a role's clients would reach this node, and no other host. */
 export class SegmentChecks {
   private readonly lagsMs = new Map<string, number>();
+  private readonly deadSinceMs = new Map<string, number>();
   private readonly unlinkedRoleIds = new Set<string>();
 
   constructor(private readonly options: SegmentChecksOptions) {}
@@ -52,7 +57,8 @@ export class SegmentChecks {
       },
       serve: async (role, term) => {
         this.recordLink(role);
-        return (await driver.serve(role, term)) ?? (await this.deadPort(role)) ?? this.missingAddress(role);
+        const trouble = await driver.serve(role, term, () => this.isLeaving(role));
+        return trouble ?? (await this.deadPort(role)) ?? this.missingAddress(role);
       },
       activate: (role, term) => driver.activate(role, term),
       prepareHandover: driver.prepareHandover?.bind(driver),
@@ -92,6 +98,12 @@ export class SegmentChecks {
     return `The address ${missing.address} is not on an interface with a link. See the agent's log for the cause.`;
   }
 
+  private async isLeaving(role: WriterRole): Promise<boolean> {
+    if ((await this.deadPort(role)) === null) return false;
+    const nowMs = this.options.clock.monotonicMs();
+    return nowMs - this.deadSinceMs.getOrInsert(role.id, nowMs) < LEAVING_LEASES * role.leaseSeconds * 1000;
+  }
+
   private async deadPort(role: WriterRole): Promise<string | null> {
     const base = this.options.baseAddresses();
     const ports = new Map<string, OwnAddress>();
@@ -110,6 +122,7 @@ export class SegmentChecks {
       }
     }
     this.lagsMs.delete(role.id);
+    this.deadSinceMs.delete(role.id);
     return null;
   }
 
