@@ -105,7 +105,7 @@ it('reports a daemon that stays missing, so that the store fails over', async ()
   const [host, clock] = [new FakeHost(), new FakeClock()];
   const service = new StoreService({ reconcile: vi.fn(), checkSoon: vi.fn() }, host, DRBD, clock);
   vi.spyOn(host.mounts, 'list').mockResolvedValue([
-    { source: '', target: keptAt('main'), type: 'ext4', options: ['rw'] },
+    { device: '147:100', source: '', target: keptAt('main'), type: 'ext4', options: ['rw'] },
   ]);
   const damaged = { ...(await host.storeServer.observe([], [])), isServing: true, hasLostDaemon: true };
   vi.spyOn(host.storeServer, 'observe').mockResolvedValue(damaged);
