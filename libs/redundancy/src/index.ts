@@ -22,6 +22,7 @@
  */
 export { electionSecondsFor, failoverSeconds, RESTART_SECONDS, tieBreakerSeconds } from './decisions/lease-times.js';
 export { whatIf, type Fate, type Situation } from './decisions/what-if.js';
+export { Stopwatch } from './elector/durations.js';
 export type { ElectorEvent, ElectorOptions } from './elector/options.js';
 export { RoleElector } from './elector/role-elector.js';
 export { beginEra, offsetAfterLoss, readOffset, readWithFirstEra } from './partnership/begin-era.js';

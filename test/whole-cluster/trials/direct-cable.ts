@@ -1,5 +1,6 @@
 /** Follows "With a direct cable" in `docs/two-servers.md`, and checks its table of failures. */
 import type { Schemas } from '#libs/api-client';
+import { DRBD } from '#libs/storage';
 import { expect, waitUnless } from '../../../lab/src/checks/expect.js';
 import type { Machine } from '../../../lab/src/install/machine.js';
 import { until, type WholeCluster } from '../cluster/cluster.js';
@@ -10,7 +11,6 @@ import { expectNoFailedRequest, handOver } from './planned.js';
 import { cutPowerUntilServed } from './power.js';
 
 const STORE_ROLE = 'store-main';
-const DRBD_PORT = 7484;
 
 const untilReplicaIs = ({ api }: WholeCluster, wanted: string): Promise<void> =>
   until(`the replica to be ${wanted}`, async () => {
@@ -19,7 +19,7 @@ const untilReplicaIs = ({ api }: WholeCluster, wanted: string): Promise<void> =>
   });
 
 async function expectReplicationFrom(server: Machine, address: string): Promise<void> {
-  const sockets = await server.run(`ss -Htn state established '( sport = ${DRBD_PORT} or dport = ${DRBD_PORT} )'`);
+  const sockets = await server.run(`ss -Htn state established '( sport = ${DRBD.port} or dport = ${DRBD.port} )'`);
   const lines = sockets.split('\n').filter(Boolean);
   expect(
     lines.length > 0 && lines.every((line) => line.includes(`${address}:`)),

@@ -1,5 +1,6 @@
 import { isIPv6 } from 'node:net';
 import type { CommandRunner } from './command-runner.js';
+import { runSs } from './ss.js';
 
 interface IncomingConnections {
   readonly ports: readonly number[];
@@ -8,7 +9,7 @@ interface IncomingConnections {
   readonly sparedPeers: readonly string[];
 }
 
-/** Resets the TCP connections that others have opened to this host. Needs CONFIG_INET_DIAG_DESTROY. */
+/** Resets the TCP connections that others have opened to this host. */
 export async function closeIncomingConnections(
   runner: CommandRunner,
   { ports, addresses, sparedPeers }: IncomingConnections,
@@ -20,6 +21,5 @@ export async function closeIncomingConnections(
     ...(addresses.length === 0 ? [] : [anyOf(addresses.map((address) => `src ${quote(address)}`))]),
     ...sparedPeers.map((address) => `not dst ${quote(address)}`),
   ];
-  const args = ['--tcp', '--numeric', '--kill', 'state', 'established', filter.join(' and ')];
-  await runner.run({ program: 'ss', args });
+  await runSs(runner, '--kill', [filter.join(' and ')]);
 }

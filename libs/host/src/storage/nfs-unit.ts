@@ -29,8 +29,8 @@ const dropInText = (name: string | undefined): string =>
  * nodes for as long as the replica exists, because a `daemon-reload` would delay each failover.
  */
 export class NfsUnit {
-  private hasPrepared = false;
-  private isStandby = false;
+  /** Whether this object has stopped the server, and has not started it since. */
+  private isStopped = false;
 
   constructor(
     private readonly runner: CommandRunner,
@@ -42,26 +42,26 @@ export class NfsUnit {
     await this.installDropIn(name);
     if (name !== undefined) {
       // A standby runs no server that anybody could be restarting, so its failover saves this call.
-      if (!this.isStandby) await this.stopAfterPendingStart();
+      if (!this.isStopped) await this.stopAfterPendingStart();
       await this.systemctl('stop', UNIT, TRACKING_UNIT);
     }
-    this.isStandby = false;
+    this.isStopped = false;
     await this.systemctl('restart', UNIT);
   }
 
   async stop(): Promise<void> {
     const text = await this.files.read(this.dropIn);
     await this.systemctl('stop', UNIT, ...(text === WAITING ? [] : [TRACKING_UNIT]));
+    this.isStopped = true;
     if (text === WAITING) await this.removeDropIn();
   }
 
   /** Also stops what Debian starts at boot or when the package is installed, so that a failover need not. */
   async prepareStandby(name: string): Promise<void> {
-    this.isStandby = true;
-    if (this.hasPrepared && (await this.files.read(this.dropIn)) === dropInText(name)) return;
+    if (this.isStopped && (await this.files.read(this.dropIn)) === dropInText(name)) return;
     await this.systemctl('stop', UNIT, TRACKING_UNIT);
     await this.installDropIn(name);
-    this.hasPrepared = true;
+    this.isStopped = true;
   }
 
   async forgetName(): Promise<void> {

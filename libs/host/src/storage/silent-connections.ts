@@ -1,5 +1,5 @@
 import type { CommandRunner } from '../command/command-runner.js';
-import { readField, runSs } from './ss.js';
+import { readField, runSs } from '../command/ss.js';
 
 /**
  * Returns the peers in a listing of `runSs` that have sent nothing for `silenceMs`. A peer with unread data is left

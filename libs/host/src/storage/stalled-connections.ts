@@ -1,5 +1,5 @@
 import type { CommandRunner } from '../command/command-runner.js';
-import { readField, runSs } from './ss.js';
+import { readField, runSs } from '../command/ss.js';
 
 /** After this many retransmissions in a row, TCP waits most of a second for the next, and twice as long each time. */
 const STALLED_BACKOFF = 2;

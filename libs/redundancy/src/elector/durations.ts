@@ -5,7 +5,7 @@ import type { Clock } from '../ports.js';
 export class Stopwatch {
   private last: { readonly value: unknown; readonly sinceMs: number } | undefined;
 
-  constructor(private readonly clock: Clock) {}
+  constructor(private readonly clock: Pick<Clock, 'monotonicMs'>) {}
 
   msAt(value: string | number | boolean | null): number {
     const nowMs = this.clock.monotonicMs();

@@ -1,5 +1,6 @@
 import type { KeptStore, MachineState } from '#libs/contracts';
 import type { Host, ReplicaPort } from '#libs/host';
+import { Stopwatch } from '#libs/redundancy';
 import { DRBD, EXPORT_ROOT, isReadOnly, keptAt, mountAt, planStoreStart, type StoreServerStep } from '#libs/storage';
 import type { PartResult } from '../../machine-state/part.js';
 import type { Clock } from '../../shared/clock.js';
@@ -18,14 +19,16 @@ export const onDrbd = (store: KeptStore): KeptStore => ({ ...store, backing: { k
  */
 export class StoreService {
   private readonly mutex = new Mutex();
-  private daemonLostAtMs: number | null = null;
+  private readonly daemonWatch: Stopwatch;
 
   constructor(
     private readonly stores: Pick<StoresPart, 'reconcile' | 'checkSoon'>,
     private readonly host: Pick<Host, 'storeServer' | 'mounts'>,
     private readonly drbd: Pick<ReplicaPort, 'endUsers' | 'unmount'>,
-    private readonly clock: Pick<Clock, 'monotonicMs'>,
-  ) {}
+    clock: Pick<Clock, 'monotonicMs'>,
+  ) {
+    this.daemonWatch = new Stopwatch(clock);
+  }
 
   /** `choose` is called once the lock is held. If it returns null, nothing is touched. */
   keep(document: MachineState | null, choose: () => KeptStore[] | null): Promise<PartResult> {
@@ -61,10 +64,9 @@ export class StoreService {
     const { isServing, hasLostDaemon = false } = await this.host.storeServer.observe([], []);
     // The next routine check would come later than the outage tolerance, so the store would fail over instead.
     if (!isServing || hasLostDaemon) this.stores.checkSoon();
-    const nowMs = this.clock.monotonicMs();
-    this.daemonLostAtMs = hasLostDaemon ? (this.daemonLostAtMs ?? nowMs) : null;
+    const unchangedMs = this.daemonWatch.msAt(hasLostDaemon);
     if (!isServing) return 'The NFS server is not running.';
-    return nowMs - (this.daemonLostAtMs ?? nowMs) < DAEMON_RESTART_MS ? null : 'rpc.mountd or nfsdcld is not running.';
+    return hasLostDaemon && unchangedMs >= DAEMON_RESTART_MS ? 'rpc.mountd or nfsdcld is not running.' : null;
   }
 
   /** Stops the NFS server before unmounting, so that clients wait instead of getting errors about missing files. */

@@ -1,4 +1,4 @@
-import type { CommandRunner } from '../command/command-runner.js';
+import type { CommandRunner } from './command-runner.js';
 
 /** Reads a number from a line of `ss --info`, which leaves out the fields that are zero. */
 export const readField = (line: string, name: string): number =>
