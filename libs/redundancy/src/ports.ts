@@ -113,8 +113,8 @@ export interface RoleDriver {
    */
   activate(role: WriterRole, term: Term): Promise<void>;
   /**
-   * Called about once a second on the holder. Returns why the role is not being served, or null. While `isLeaving` says
-   * so, the role is about to move because clients cannot reach this node, and a silent standby must not be dropped.
+   * Called about once a second on the holder. Returns why the role is not being served, or null. `isLeaving` returns true
+   * while the role is about to move because clients cannot reach this node. The driver must then keep a silent standby.
    */
   serve(role: WriterRole, term: Term, isLeaving?: () => Promise<boolean>): Promise<string | null>;
   /**

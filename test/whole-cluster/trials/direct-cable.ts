@@ -1,4 +1,7 @@
-/** Follows "With a direct cable" in `docs/two-servers.md`, and checks its table of failures. */
+/**
+ * Moves the store's replication to a cable between the servers and back, as `docs/two-servers.md` describes. In between,
+ * the cable fails, then the holder's main network, and then the holder's power.
+ */
 import type { Schemas } from '#libs/api-client';
 import { DRBD } from '#libs/storage';
 import { expect, waitUnless } from '../../../lab/src/checks/expect.js';

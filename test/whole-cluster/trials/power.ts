@@ -3,7 +3,10 @@ import { eventually, expect, expectEqual, sleep } from '../../../lab/src/checks/
 import { RECOVERY_MS } from '../cluster/cluster.js';
 import type { Experiment, Impact, Trial } from './experiment.js';
 
-/** An NFS client sends this operation only when a connection breaks while its session with the server lasts. */
+/**
+ * Counts the times that this server's NFS client has reconnected to an NFS server that kept running. Only then does it
+ * send BIND_CONN_TO_SESSION, so the first connection to a new holder does not count.
+ */
 async function countBrokenNfsConnections(server: Machine): Promise<number> {
   const [, count] = /BIND_CONN_TO_SESSION: (\d+)/.exec(await server.run('cat /proc/self/mountstats')) ?? [];
   expect(count !== undefined, `${server.name} has no NFS mount.`);

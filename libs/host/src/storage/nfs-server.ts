@@ -68,8 +68,8 @@ export class NfsServer {
   private hasLostDaemon(): boolean {
     const isFirstCheck = this.pids.size === 0;
     if (!this.isRunning('rpc.mountd')) return true;
-    // A crashed nfsdcld needs a restart, or new clients lose their locks at the next failover. One that never ran may be
-    // disabled on purpose, and restarts would not end.
+    // nfsdcld records which clients may reclaim their locks after a failover. It counts as lost only if it was seen
+    // running, because an admin may have disabled it, and the agent would then restart the server forever.
     if (isFirstCheck) this.isRunning('nfsdcld');
     return this.pids.has('nfsdcld') && !this.isRunning('nfsdcld');
   }

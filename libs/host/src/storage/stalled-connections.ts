@@ -6,11 +6,11 @@ const STALLED_BACKOFF = 2;
 /** A server that is only slow still acknowledges the mount checks, which come every few seconds. */
 const STALLED_SILENCE_MS = 10_000;
 
-/** TCP also backs off while a busy server's receive window is full, but no data is unacknowledged then. */
+/** `backoff` also grows while a busy server accepts no more data. Only a lost packet leaves `unacked` above zero. */
 const isRetransmitting = (line: string): boolean =>
   readField(line, 'backoff') >= STALLED_BACKOFF && readField(line, 'unacked') > 0;
 
-/** Returns the local ends of the connections in a listing of `runSs` whose peer no longer acknowledges data. */
+/** Finds the connections in the output of `ss --info` whose peer is silent, and returns their local `ADDRESS:PORT`. */
 export const findStalledEnds = (listing: string): string[] =>
   listing
     .split('\n')

@@ -70,7 +70,7 @@ export class Synchrony {
       const runId = after.standbyRunId === before.standbyRunId ? after.standbyRunId : null;
       if (runId !== null && (runId !== this.record.standbyRunId || !this.isRecorded)) await this.writeRecord(runId);
     } else if (after.isWaiting) {
-      // This node's own port is dead. Once released, the standby could not catch up, and so could never take over.
+      // If this node's own network port is dead, the standby must take over. It could not do that once it is released.
       if ((await isLeaving?.()) === true) return null;
       await this.release();
       await server.query(disconnectStandbys);

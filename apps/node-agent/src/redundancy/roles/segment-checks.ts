@@ -28,7 +28,7 @@ const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
 
 /** The time for two lost pings and an unanswered neighbour probe. */
 const DEAFNESS_LAG_MS = 3000;
-/** A role leaves a dead port after one lease. If it is still there after this many, no other node can take it. */
+/** A holder with a dead port offers its role after one lease. After this many leases, no node is going to accept it. */
 const LEAVING_LEASES = 3;
 
 /** Checks what a lease cannot show: that a role's clients would reach this node, and no other host. */

@@ -7,7 +7,7 @@ import type { Clock } from '../../shared/clock.js';
 import { Mutex } from '../../shared/mutex.js';
 import type { StoresPart } from '../stores.part.js';
 
-/** The kernel serves without its daemons only for a while, so the store moves if their restart takes longer. */
+/** How long rpc.mountd or nfsdcld may be missing before the store fails over. NFS keeps working for that long. */
 const DAEMON_RESTART_MS = 10_000;
 
 /** Returns the store as its holder mounts it: on the DRBD device. */
@@ -56,13 +56,13 @@ export class StoreService {
     });
   }
 
-  /** Returns why clients are not being served, or null if they are. The next `keep` restarts a damaged NFS server. */
+  /** Returns why clients are not being served, or null if they are. Also schedules the repair of the NFS server. */
   async trouble(store: string): Promise<string | null> {
     const mount = mountAt(await this.host.mounts.list(), keptAt(store));
     if (mount === undefined) return 'The store is not mounted.';
     if (isReadOnly(mount)) return 'Its file system has become read-only: see dmesg.';
     const { isServing, hasLostDaemon = false } = await this.host.storeServer.observe([], []);
-    // The next routine check would come later than the outage tolerance, so the store would fail over instead.
+    // Routine checks are further apart than the outage tolerance, so the store would fail over before its repair.
     if (!isServing || hasLostDaemon) this.stores.checkSoon();
     const unchangedMs = this.daemonWatch.msAt(hasLostDaemon);
     if (!isServing) return 'The NFS server is not running.';
