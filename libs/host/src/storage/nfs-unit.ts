@@ -60,8 +60,8 @@ export class NfsUnit {
   async prepareStandby(name: string): Promise<void> {
     if (this.isStopped && (await this.files.read(this.dropIn)) === dropInText(name)) return;
     await this.systemctl('stop', UNIT, TRACKING_UNIT);
-    await this.installDropIn(name);
     this.isStopped = true;
+    await this.installDropIn(name);
   }
 
   async forgetName(): Promise<void> {
