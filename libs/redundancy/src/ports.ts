@@ -112,11 +112,8 @@ export interface RoleDriver {
    * when `services` change or the term is resumed; a rejection then counts as a failed check.
    */
   activate(role: WriterRole, term: Term): Promise<void>;
-  /**
-   * Called about once a second on the holder. Returns why the role is not being served, or null. `isLeaving` returns true
-   * while the role is about to move because clients cannot reach this node. The driver must then keep a silent standby.
-   */
-  serve(role: WriterRole, term: Term, isLeaving?: () => Promise<boolean>): Promise<string | null>;
+  /** Called about once a second on the holder. Returns why the role is not being served, or null. */
+  serve(role: WriterRole, term: Term): Promise<string | null>;
   /**
    * Called on a healthy holder, in turn with `serve`, once a successor has accepted a planned move. Returns why the move
    * must wait, or null. After null, the driver may hold back writes until its next call.

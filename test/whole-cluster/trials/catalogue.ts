@@ -3,7 +3,7 @@ import type { Options } from '../options.js';
 import { cables } from './cables.js';
 import { chaos } from './chaos.js';
 import { debianUpgrade } from './debian-upgrade.js';
-import { directCable } from './direct-cable.js';
+import { directCable, secondNetwork } from './direct-cable.js';
 import { disasterRecovery } from './disaster-recovery.js';
 import type { Trial } from './experiment.js';
 import { FAULTS } from './faults.js';
@@ -44,6 +44,7 @@ const DEFAULT_TRIALS = [
 export const TRIALS: readonly Trial[] = [
   ...DEFAULT_TRIALS,
   directCable,
+  secondNetwork,
   storeGaps,
   wordpressOnNfs,
   inForce,

@@ -1,7 +1,4 @@
-/**
- * Moves the store's replication to a cable between the servers and back, as `docs/two-servers.md` describes. In between,
- * the cable fails, then the holder's main network, and then the holder's power.
- */
+/** The trials with a cable between the two servers, which `docs/two-servers.md` describes. */
 import type { Schemas } from '#libs/api-client';
 import { DRBD } from '#libs/storage';
 import { expect, waitUnless } from '../../../lab/src/checks/expect.js';
@@ -19,6 +16,14 @@ const untilReplicaIs = ({ api }: WholeCluster, wanted: string): Promise<void> =>
   until(`the replica to be ${wanted}`, async () => {
     const state = (await api.byName<Schemas['StoreView']>('/stores', 'main'))?.status.replica?.state;
     waitUnless((state ?? 'removed') === wanted, `The replica is ${state}.`);
+  });
+
+const untilCableIsHeard = ({ api, servers }: WholeCluster): Promise<void> =>
+  until('heartbeats on the cable', async () => {
+    const { heartbeats } = await api.get<Schemas['RedundancyView']>('/redundancy');
+    const heard = heartbeats.flatMap(({ beats }) => beats.filter(({ isHeard }) => isHeard));
+    const isHeard = (server: Machine): boolean => heard.some(({ address }) => address === cableAddressOf(server));
+    waitUnless(servers.every(isHeard), 'A server is not heard at its address on the cable.');
   });
 
 async function expectReplicationFrom(server: Machine, address: string): Promise<void> {
@@ -55,6 +60,26 @@ async function breakCable(experiment: Experiment): Promise<void> {
   expect((await cluster.findHolder(STORE_ROLE)) === holder, 'The store has moved, although only the cable failed.');
 }
 
+/** The holder keeps its lease through the cable. */
+async function failMainNetworkOf(experiment: Experiment, role: string): Promise<void> {
+  const holder = await experiment.cluster.findHolder(role);
+  await experiment.observe(`Only the main network of ${holder.name}, which holds ${role}, fails`, () =>
+    holder.unplugDuring(() => experiment.untilServed()),
+  );
+}
+
+export const secondNetwork: Trial = {
+  name: 'second-network',
+  about: 'a second network carries no replication, and the main network of the server with the store fails',
+  async run(experiment) {
+    const { cluster } = experiment;
+    await plugCableIn(cluster.servers);
+    await untilCableIsHeard(cluster);
+    await failMainNetworkOf(experiment, STORE_ROLE);
+    await removeCable(cluster.servers);
+  },
+};
+
 export const directCable: Trial = {
   name: 'direct-cable',
   about: 'the store replicates over a cable between the servers, and survives the failure of either network',
@@ -65,10 +90,7 @@ export const directCable: Trial = {
     for (const server of cluster.servers) await expectReplicationFrom(server, cableAddressOf(server));
 
     await breakCable(experiment);
-    const holder = await cluster.findHolder(STORE_ROLE);
-    await experiment.observe(`Only the main network of ${holder.name}, which holds the store, fails`, () =>
-      holder.unplugDuring(() => experiment.untilServed()),
-    );
+    await failMainNetworkOf(experiment, STORE_ROLE);
     await cutPowerUntilServed(experiment, await cluster.findHolder(STORE_ROLE));
 
     await replicateOver(experiment, 'none');

@@ -33,7 +33,7 @@ export class DatabasesPart implements MachinePart {
       if (trouble !== null) throw new Error(trouble);
       void this.services.get(role.id)?.refresh();
     },
-    serve: (role, term, isLeaving) => this.check(role, (member, wanted) => member.serve(wanted, term, isLeaving)),
+    serve: (role, term) => this.check(role, (member, wanted) => member.serve(wanted, term)),
     prepareHandover: (role) =>
       this.check(role, (member, wanted) =>
         member.prepareHandover(

@@ -113,7 +113,7 @@ export class PairMember {
     this.progress.latest = null;
   }
 
-  async serve(wanted: PairedServer, term: Term, isLeaving?: () => Promise<boolean>): Promise<string | null> {
+  async serve(wanted: PairedServer, term: Term): Promise<string | null> {
     const { server, synchrony } = this;
     this.commitPause?.abort();
     if (synchrony === null) return 'MariaDB was not promoted to the writer.';
@@ -125,7 +125,7 @@ export class PairMember {
     if (status.isReadOnly) await this.openForWrites(wanted, synchrony);
     await this.recordDuty(wanted);
     await this.offerCopies(wanted, synchrony);
-    return synchrony.step(isLeaving);
+    return synchrony.step();
   }
 
   async prepareHandover(

@@ -447,12 +447,6 @@ describe('a database pair', { timeout: 180_000 }, () => {
     await suspend(pid);
     const written = insertRow(held.node).then(() => parsePairRecord(arbiter.record)?.standbyRunId);
     try {
-      // A writer whose own port is dead keeps the standby, which has to take over.
-      const isLeaving = vi.fn(() => Promise.resolve(true));
-      const serveWhileLeaving = () => held.node.agent.part.driver.serve(role, held.term, isLeaving);
-      await expect.poll(() => serveWhileLeaving().then(() => isLeaving.mock.calls.length), PATIENT).toBeGreaterThan(0);
-      expect(held.node.report().isProtected).toBe(true);
-
       await expect.poll(() => serve().then(() => held.node.report().isProtected), PATIENT).toBe(false);
       expect(await written).toBeNull();
       // A connection that remained would make commits wait for the standby again after each rest.

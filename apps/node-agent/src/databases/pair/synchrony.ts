@@ -53,7 +53,7 @@ export class Synchrony {
   }
 
   /** Returns why the server does not work as the writer, or null if it does. */
-  async step(isLeaving?: () => Promise<boolean>): Promise<string | null> {
+  async step(): Promise<string | null> {
     const { server } = this;
     const nowMs = server.context.clock.monotonicMs();
     const before = await server.query(readReplication);
@@ -70,8 +70,6 @@ export class Synchrony {
       const runId = after.standbyRunId === before.standbyRunId ? after.standbyRunId : null;
       if (runId !== null && (runId !== this.record.standbyRunId || !this.isRecorded)) await this.writeRecord(runId);
     } else if (after.isWaiting) {
-      // If this node's own network port is dead, the standby must take over. It could not do that once it is released.
-      if ((await isLeaving?.()) === true) return null;
       await this.release();
       await server.query(disconnectStandbys);
       this.restUntilMs = after.standbyRunId === null ? nowMs : nowMs + STANDBY_REST_MS;

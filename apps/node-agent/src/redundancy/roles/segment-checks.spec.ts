@@ -93,18 +93,26 @@ it.each([
   expect(dropStandby).toHaveBeenCalledTimes(drops);
 });
 
-it('expects a role to leave a dead port for three leases, and again after the port has worked', async () => {
+it('keeps the record for three leases while the port is dead, so that the standby can take over', async () => {
   const [clock, role] = [new FakeClock(), { ...ROLE, leaseSeconds: 3 }];
   let hasLink = true;
   const baseAddresses = () => (hasLink ? [{ device: 'eth0', address: '10.0.0.1', prefixLength: 24, mac: null }] : []);
   const options = { clock, baseAddresses, heartbeats: () => [], nodesWithoutLink: () => [], isAssigned: () => true };
-  const answers: unknown[] = [];
-  const serve: RoleDriver['serve'] = async (_role, _term, isLeaving) => (answers.push(await isLeaving?.()), null);
-  const driver = new SegmentChecks(options as unknown as SegmentChecksOptions).around({ ...READY, serve });
-  for (const isLinked of [true, false, false, false, true, false]) {
+  const [activate, serve] = [vi.fn<RoleDriver['activate']>(), vi.fn<RoleDriver['serve']>()];
+  const driver = new SegmentChecks(options as unknown as SegmentChecksOptions).around({ ...READY, activate, serve });
+  const writeRecord = vi.fn<Term['writeRecord']>();
+  const term = { writeRecord } as unknown as Term;
+  await driver.activate(role, term);
+  await driver.serve(role, term);
+  const guarded = activate.mock.lastCall?.[1];
+  expect(serve.mock.lastCall?.[1]).toBe(guarded);
+
+  const refusals: string[] = [];
+  for (const [second, isLinked] of [true, false, false, false, true, false].entries()) {
     hasLink = isLinked;
-    await driver.serve(role, {} as Term);
+    await guarded?.writeRecord(`at ${second * 5}`).catch((error: unknown) => refusals.push(String(error)));
     clock.pass(5000);
   }
-  expect(answers).toEqual([false, true, true, false, false, true]);
+  expect(writeRecord.mock.calls.flat()).toEqual(['at 0', 'at 15', 'at 20']);
+  expect(refusals[0]).toContain('Check the cable');
 });

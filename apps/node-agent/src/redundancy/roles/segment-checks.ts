@@ -1,15 +1,17 @@
 import type { WriterRole } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
 import type { NetworkPort } from '#libs/host';
-import type { RoleAddress, RoleDriver } from '#libs/redundancy';
+import type { RoleAddress, RoleDriver, Term } from '#libs/redundancy';
 import type { OwnAddress } from '../../machine/machine-facts.js';
 import type { Clock } from '../../shared/clock.js';
+import { Mutex } from '../../shared/mutex.js';
 import type { Heartbeat } from '../heartbeats/heartbeats.js';
 
 export interface SegmentChecksOptions {
   readonly network: Pick<NetworkPort, 'probeNeighbour' | 'routeTo'>;
   /** The addresses of devices that have a carrier, excluding the addresses of roles. */
   readonly baseAddresses: () => readonly OwnAddress[];
+  /** A path counts as silent here from its first missed probe. */
   readonly heartbeats: () => readonly Heartbeat[];
   /** Whether a node answers at none of these addresses. Settles within a fraction of a second. */
   readonly isSilent: (addresses: readonly string[]) => Promise<boolean>;
@@ -26,8 +28,8 @@ export interface SegmentChecksOptions {
 /** Documentation addresses (RFC 5737, RFC 3849), used only to find the default gateway. No packet is sent to them. */
 const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
 
-/** The time for two lost pings and an unanswered neighbour probe. */
-const DEAFNESS_LAG_MS = 3000;
+/** The time for a lost ping and an unanswered neighbour probe. */
+const DEAFNESS_LAG_MS = 2000;
 /** A holder with a dead port offers its role after one lease. After this many leases, no node is going to accept it. */
 const LEAVING_LEASES = 3;
 
@@ -35,6 +37,8 @@ const LEAVING_LEASES = 3;
 export class SegmentChecks {
   private readonly lagsMs = new Map<string, number>();
   private readonly deadSinceMs = new Map<string, number>();
+  private readonly heldRoles = new Map<string, WriterRole>();
+  private readonly guardedTerms = new WeakMap<Term, Term>();
   private readonly unlinkedRoleIds = new Set<string>();
 
   constructor(private readonly options: SegmentChecksOptions) {}
@@ -46,6 +50,7 @@ export class SegmentChecks {
 
   /** Wraps a driver so that it also reports problems of the network segment. */
   around(driver: RoleDriver): RoleDriver {
+    const prepareHandover = driver.prepareHandover?.bind(driver);
     return {
       standBy: async (role, view) => {
         this.recordLink(role);
@@ -57,11 +62,11 @@ export class SegmentChecks {
       },
       serve: async (role, term) => {
         this.recordLink(role);
-        const trouble = await driver.serve(role, term, () => this.isLeaving(role));
-        return trouble ?? (await this.deadPort(role)) ?? this.missingAddress(role);
+        const trouble = await driver.serve(role, this.guardRecord(role, term));
+        return (await this.deadPort(role)) ?? trouble ?? this.missingAddress(role);
       },
-      activate: (role, term) => driver.activate(role, term),
-      prepareHandover: driver.prepareHandover?.bind(driver),
+      activate: (role, term) => driver.activate(role, this.guardRecord(role, term)),
+      prepareHandover: prepareHandover && ((role, term) => prepareHandover(role, this.guardRecord(role, term))),
       describeBacklog: driver.describeBacklog?.bind(driver),
       findClientWait: driver.findClientWait?.bind(driver),
       // A node whose agent has stopped still replicates.
@@ -98,10 +103,30 @@ export class SegmentChecks {
     return `The address ${missing.address} is not on an interface with a link. See the agent's log for the cause.`;
   }
 
-  private async isLeaving(role: WriterRole): Promise<boolean> {
-    if ((await this.deadPort(role)) === null) return false;
+  /**
+   * A holder whose own port is dead may still reach the arbiter through a second network. It would then remove its
+   * silent standby from the record, although that standby has to take over. So the term refuses to write the record.
+   */
+  private guardRecord(role: WriterRole, term: Term): Term {
+    this.heldRoles.set(role.id, role);
+    // Drivers recognise a term by its identity.
+    return this.guardedTerms.getOrInsertComputed(term, () => {
+      const writes = new Mutex();
+      const writeRecord = (record: string): Promise<void> =>
+        writes.run(async () => {
+          await this.assertNotLeaving(this.heldRoles.get(role.id) ?? role);
+          await term.writeRecord(record);
+        });
+      return { ...term, writeRecord };
+    });
+  }
+
+  private async assertNotLeaving(role: WriterRole): Promise<void> {
+    const fault = await this.deadPort(role);
+    if (fault === null) return;
     const nowMs = this.options.clock.monotonicMs();
-    return nowMs - this.deadSinceMs.getOrInsert(role.id, nowMs) < LEAVING_LEASES * role.leaseSeconds * 1000;
+    const deadMs = nowMs - this.deadSinceMs.getOrInsert(role.id, nowMs);
+    if (deadMs < LEAVING_LEASES * role.leaseSeconds * 1000) throw new Error(fault);
   }
 
   private async deadPort(role: WriterRole): Promise<string | null> {
