@@ -75,7 +75,7 @@ function PageFrame(): ReactElement {
         <div className="masthead-end">
           {!isCustomer && <ClusterLabel />}
           {isIdle && <span className="soft wide-only">{texts.shell.zone(zone())}</span>}
-          {isReadOnly && <span className="mark mark-said">{texts.shell.readOnly}</span>}
+          {isReadOnly && <span className="mark mark-said read-only-mark">{texts.shell.readOnly}</span>}
           {!isCustomer && (
             <>
               <Contained>
