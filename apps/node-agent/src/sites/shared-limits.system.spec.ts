@@ -5,7 +5,7 @@ import { connect } from 'node:http2';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { ServedSite } from '#libs/contracts';
-import { HEALTH_PATH, storeSocketOf } from '#libs/sites';
+import { HEALTH_PATH, storeDetoursOf, storeSocketOf } from '#libs/sites';
 import { listChildren } from '../testing/hangs.js';
 import { canServe, WebRig } from '../testing/web-rig.js';
 
@@ -141,6 +141,13 @@ describe.skipIf(!canServe)('what the sites of a node share', { timeout: 120_000 
     replaced.abort();
     await visits;
     expect([pids.size, ...statuses]).toEqual([4, 200]);
+  });
+
+  it('forwards a request that missed the socket during the replacement, and reaches the detour only after it', async () => {
+    await rig.part.storeServers.afterMount('s1');
+    const late = request({ socketPath: `${storeDetoursOf(rig.places)}/s1.sock`, agent: false }).end();
+    const [response] = (await once(late, 'response')) as [IncomingMessage];
+    expect(response.resume().headers.server).toContain('nginx');
   });
 
   it('finishes the replacement of an nginx after a restart of the agent, and confines the new one', async () => {

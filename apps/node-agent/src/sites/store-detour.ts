@@ -8,6 +8,11 @@ import { WaitingRoom } from './waiting-room.js';
 
 /** How long the former nginx gets to accept the connections in its queue. Its store may hang. */
 const QUEUE_MS = 5000;
+/**
+ * How long the detour stays open after a replacement. A busy front can find the store's socket missing, and try the
+ * detour only when the new nginx is already listening.
+ */
+const LINGER_MS = 10_000;
 
 /**
  * Holds the requests for a store while its nginx is replaced. The front tries the detour's socket whenever the socket
@@ -16,6 +21,7 @@ const QUEUE_MS = 5000;
 export class StoreDetour {
   private readonly mutex = new Mutex();
   private readonly room: WaitingRoom;
+  private closing: NodeJS.Timeout | undefined;
 
   constructor(
     private readonly places: Pick<WebPlaces, 'run'>,
@@ -26,9 +32,10 @@ export class StoreDetour {
 
   holdRequestsDuring(replace: () => Promise<void>): Promise<void> {
     return this.mutex.run(async () => {
+      clearTimeout(this.closing);
       // Without the detour some requests fail, but without the replacement all of them would.
       await this.open().catch(() => undefined);
-      await replace().finally(() => this.room.keep([]));
+      await replace().finally(() => this.closeLater());
     });
   }
 
@@ -36,6 +43,13 @@ export class StoreDetour {
   wasInterrupted(): Promise<boolean> {
     const socket = storeSocketOf(this.places, this.store);
     return this.mutex.run(async () => (await stat(socket).catch(() => null))?.isFile() === true);
+  }
+
+  private closeLater(): void {
+    this.room.release(this.store);
+    // A socket file that cannot be removed is harmless, because it refuses connections.
+    const close = (): void => void this.mutex.run(() => this.room.keep([])).catch(() => undefined);
+    this.closing = setTimeout(close, LINGER_MS).unref();
   }
 
   private async open(): Promise<void> {

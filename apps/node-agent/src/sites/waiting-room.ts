@@ -13,7 +13,8 @@ interface SocketOwner {
 
 interface Listener {
   readonly server: Server;
-  readonly waiting: Set<Socket>;
+  /** Null while new connections are forwarded at once. */
+  waiting: Set<Socket> | null;
 }
 
 /**
@@ -33,32 +34,41 @@ export class WaitingRoom {
   /** Starts accepting and holding requests for these programs. */
   async open(names: readonly string[], ownerOf: (name: string) => SocketOwner): Promise<void> {
     for (const name of names) {
-      if (!this.listeners.has(name)) this.listeners.set(name, await this.listenFor(name));
+      const listener = this.listeners.get(name) ?? (await this.listenFor(name));
+      listener.waiting ??= new Set();
+      this.listeners.set(name, listener);
       const { uid, gid } = ownerOf(name);
       await chown(this.pathOf(name), uid, gid);
       await chmod(this.pathOf(name), 0o660);
     }
   }
 
+  /** Forwards the waiting requests for this program, and all that still arrive until `open` is called again. */
+  release(name: string): void {
+    const listener = this.listeners.get(name);
+    if (listener === undefined) return;
+    for (const visitor of listener.waiting ?? []) this.forward(visitor, name);
+    listener.waiting = null;
+  }
+
   /** Forwards the waiting requests of all programs except these, and closes their sockets. */
   async keep(names: readonly string[]): Promise<void> {
     for (const [name, listener] of this.listeners) {
       if (names.includes(name)) continue;
+      this.release(name);
       this.listeners.delete(name);
-      for (const visitor of listener.waiting) this.forward(visitor, name);
-      // Also forward a connection that arrives at this very moment.
-      listener.server.removeAllListeners('connection').on('connection', (visitor) => this.forward(visitor, name));
       listener.server.close();
       await rm(this.pathOf(name), { force: true });
     }
   }
 
   private async listenFor(name: string): Promise<Listener> {
-    const waiting = new Set<Socket>();
     const server = createServer({ pauseOnConnect: true, allowHalfOpen: true }, (visitor) => {
-      waiting.add(visitor);
-      visitor.on('error', () => undefined).once('close', () => waiting.delete(visitor));
+      visitor.on('error', () => undefined).once('close', () => listener.waiting?.delete(visitor));
+      if (listener.waiting === null) this.forward(visitor, name);
+      else listener.waiting.add(visitor);
     });
+    const listener: Listener = { server, waiting: new Set() };
     server.maxConnections = MAX_CONNECTIONS;
     // Every site can read in /proc/net/unix to which name a socket was bound.
     const path = `${this.folder}/${randomUUID().slice(0, 8)}.bound`;
@@ -67,7 +77,7 @@ export class WaitingRoom {
     });
     await rename(path, this.pathOf(name));
     server.unref();
-    return { server, waiting };
+    return listener;
   }
 
   private forward(visitor: Socket, name: string): void {
