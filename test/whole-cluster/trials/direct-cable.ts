@@ -21,7 +21,9 @@ const untilReplicaIs = ({ api }: WholeCluster, wanted: string): Promise<void> =>
 const untilCableIsHeard = ({ api, servers }: WholeCluster): Promise<void> =>
   until('heartbeats on the cable', async () => {
     const { status } = await api.get<Schemas['RedundancyView']>('/redundancy');
-    const heard = status.heartbeats.flatMap(({ beats }) => beats.filter(({ isHeard }) => isHeard));
+    const heard = status.heartbeats.flatMap(({ beats }) =>
+      beats.filter(({ kind, isHeard }) => kind === 'icmp' && isHeard),
+    );
     const isHeard = (server: Machine): boolean => heard.some(({ address }) => address === cableAddressOf(server));
     waitUnless(servers.every(isHeard), 'A server is not heard at its address on the cable.');
   });

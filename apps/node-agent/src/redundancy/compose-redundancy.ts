@@ -130,7 +130,7 @@ export function composeRedundancy(context: RedundancyContext): Redundancy {
     network: host.network,
     baseAddresses,
     machineId,
-    heartbeats: () => heartbeats.reportLatest(),
+    heartbeats: () => heartbeats.report(),
     isSilent: (addresses) => isNodeSilent(context.dialer, addresses, context.ownAddresses()),
     nodesWithoutLink: (role) => roles.nodesWithoutLink(role),
     isAssigned: (address) =>

@@ -17,7 +17,6 @@ it('reports each path separately, silence at the second miss, and nothing for re
   cut.add('10.0.1.2');
   expect(await heardAfter(500)).toEqual([true, true]);
   expect(await heardAfter(500)).toEqual([true, true]);
-  expect(heartbeats.reportLatest().map(({ isHeard }) => isHeard)).toEqual([true, false]);
   expect(await heardAfter(1)).toEqual([true, false]);
   cut.clear();
   expect(await heardAfter(1000)).toEqual([true, true]);

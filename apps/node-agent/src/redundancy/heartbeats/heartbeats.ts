@@ -43,13 +43,6 @@ export class Heartbeats {
     return [...this.lines.values()].flatMap(({ reported }) => reported ?? []);
   }
 
-  /** Like `report`, but a path is silent from its first missed probe. The caller must confirm that silence. */
-  reportLatest(): Heartbeat[] {
-    return [...this.lines.values()].flatMap(({ reported, misses }) =>
-      reported === null ? [] : { ...reported, isHeard: misses === 0 },
-    );
-  }
-
   /** Sends the probes that are due, and forgets nodes that are not in the list. Never rejects. */
   async beat(machines: readonly Peer[]): Promise<void> {
     const paths = machines.flatMap(({ machineId, addresses, agentPort, isGateway }) =>

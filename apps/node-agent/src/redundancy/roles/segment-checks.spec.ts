@@ -10,24 +10,9 @@ const ROLE = { addresses: [{ address: ALIAS }], candidates: [{ machineId: 'a' }]
 const READY = { standBy: () => Promise.resolve(null) } as unknown as RoleDriver;
 const WELL = { links: [0, 1], pings: [LAN, CABLE], neighbours: [] as string[], epoch: 4, withoutLink: [] as string[] };
 
-it.each<[string, Partial<typeof WELL>, string]>([
-  ['all is well', {}, 'ready'],
-  ['the heartbeat cable is cut', { pings: [LAN] }, 'ready'],
-  ['the other machine is dead', { pings: [] }, 'ready'],
-  ['a firewall drops pings', { pings: [CABLE], neighbours: [LAN] }, 'ready'],
-  ["the other machine's port is dead", { pings: [CABLE], neighbours: [GATEWAY] }, 'ready'],
-  ['its own port is dead', { pings: [CABLE] }, 'Nothing answers on eth0'],
-  ['its only peer on that network reports no link', { pings: [CABLE], withoutLink: ['b'] }, 'ready'],
-  ['its port has no link', { links: [1] }, 'No interface with a link'],
-  ['the holder answers for the alias', { neighbours: [ALIAS] }, 'ready'],
-  [
-    'a stranger has the alias of a new role',
-    { neighbours: [ALIAS], epoch: 0 },
-    `(02:00:00:00:00:07) already uses ${ALIAS}`,
-  ],
-])('judges a candidate when %s', async (_when, fault, verdict) => {
-  const { links, pings, neighbours, epoch, withoutLink } = { ...WELL, ...fault };
-  const checks = new SegmentChecks({
+function createChecks(fault: Partial<typeof WELL>) {
+  const { links, pings, neighbours, withoutLink } = { ...WELL, ...fault };
+  return new SegmentChecks({
     network: {
       probeNeighbour: (address) => Promise.resolve(neighbours.includes(address) ? '02:00:00:00:00:07' : null),
       routeTo: () => Promise.resolve({ device: 'eth0', via: GATEWAY, source: null }),
@@ -49,6 +34,26 @@ it.each<[string, Partial<typeof WELL>, string]>([
     repairAddresses: () => Promise.resolve(),
     clock: new FakeClock(),
   });
+}
+
+it.each<[string, Partial<typeof WELL>, string]>([
+  ['all is well', {}, 'ready'],
+  ['the heartbeat cable is cut', { pings: [LAN] }, 'ready'],
+  ['the other machine is dead', { pings: [] }, 'ready'],
+  ['a firewall drops pings', { pings: [CABLE], neighbours: [LAN] }, 'ready'],
+  ["the other machine's port is dead", { pings: [CABLE], neighbours: [GATEWAY] }, 'ready'],
+  ['its own port is dead', { pings: [CABLE] }, 'Nothing answers on eth0'],
+  ['its only peer on that network reports no link', { pings: [CABLE], withoutLink: ['b'] }, 'ready'],
+  ['its port has no link', { links: [1] }, 'No interface with a link'],
+  ['the holder answers for the alias', { neighbours: [ALIAS] }, 'ready'],
+  [
+    'a stranger has the alias of a new role',
+    { neighbours: [ALIAS], epoch: 0 },
+    `(02:00:00:00:00:07) already uses ${ALIAS}`,
+  ],
+])('judges a candidate when %s', async (_when, fault, verdict) => {
+  const { links, epoch } = { ...WELL, ...fault };
+  const checks = createChecks(fault);
   const trouble = await checks.around(READY).standBy(ROLE, { holderId: null, epoch, record: null, isKnown: true });
   expect(trouble ?? 'ready').toContain(verdict);
   expect(checks.hasNoLink(ROLE)).toBe(!links.includes(0));
@@ -115,4 +120,17 @@ it('keeps the record for three leases while the port is dead, so that the standb
   }
   expect(writeRecord.mock.calls.flat()).toEqual(['at 0', 'at 15', 'at 20']);
   expect(refusals[0]).toContain('Check the cable');
+});
+
+it.each<[string, Partial<typeof WELL>, boolean]>([
+  ['its own port has just died, and no heartbeat has noticed yet', {}, false],
+  ["the standby's port has just died", { neighbours: [GATEWAY] }, true],
+  ['the standby is dead', { pings: [] }, true],
+  ['the standby is heard only in the network of the role', { pings: [LAN] }, true],
+])('lets a holder write the record, or not, when %s', async (_when, fault, isWritten) => {
+  const activate: RoleDriver['activate'] = (_role, term) => term.writeRecord('without the standby');
+  const writeRecord = vi.fn<Term['writeRecord']>();
+  const driver = createChecks(fault).around({ ...READY, activate });
+  await Promise.allSettled([driver.activate({ ...ROLE, leaseSeconds: 3 }, { writeRecord } as unknown as Term)]);
+  expect(writeRecord).toHaveBeenCalledTimes(Number(isWritten));
 });

@@ -11,7 +11,6 @@ export interface SegmentChecksOptions {
   readonly network: Pick<NetworkPort, 'probeNeighbour' | 'routeTo'>;
   /** The addresses of devices that have a carrier, excluding the addresses of roles. */
   readonly baseAddresses: () => readonly OwnAddress[];
-  /** A path counts as silent here from its first missed probe. */
   readonly heartbeats: () => readonly Heartbeat[];
   /** Whether a node answers at none of these addresses. Settles within a fraction of a second. */
   readonly isSilent: (addresses: readonly string[]) => Promise<boolean>;
@@ -28,8 +27,8 @@ export interface SegmentChecksOptions {
 /** Documentation addresses (RFC 5737, RFC 3849), used only to find the default gateway. No packet is sent to them. */
 const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
 
-/** The time for a lost ping and an unanswered neighbour probe. */
-const DEAFNESS_LAG_MS = 2000;
+/** The time for two lost pings and an unanswered neighbour probe. */
+const DEAFNESS_LAG_MS = 3000;
 /** A holder with a dead port offers its role after one lease. After this many leases, no node is going to accept it. */
 const LEAVING_LEASES = 3;
 
@@ -122,14 +121,15 @@ export class SegmentChecks {
   }
 
   private async assertNotLeaving(role: WriterRole): Promise<void> {
-    const fault = await this.deadPort(role);
+    // A service can give up on its standby before the heartbeats have missed it.
+    const fault = await this.deadPort(role, { trustsHeartbeats: false });
     if (fault === null) return;
     const nowMs = this.options.clock.monotonicMs();
     const deadMs = nowMs - this.deadSinceMs.getOrInsert(role.id, nowMs);
     if (deadMs < LEAVING_LEASES * role.leaseSeconds * 1000) throw new Error(fault);
   }
 
-  private async deadPort(role: WriterRole): Promise<string | null> {
+  private async deadPort(role: WriterRole, { trustsHeartbeats = true } = {}): Promise<string | null> {
     const base = this.options.baseAddresses();
     const ports = new Map<string, OwnAddress>();
     for (const address of role.addresses.map((one) => one.uplinkIp ?? one.address)) {
@@ -140,8 +140,21 @@ export class SegmentChecks {
       }
       if (!ports.has(own.device)) ports.set(own.device, own);
     }
+    // A node that has no link itself is silent for that reason.
+    const unlinkedIds = this.options.nodesWithoutLink(role);
+    const pings = this.options
+      .heartbeats()
+      .filter(({ kind, machineId }) => kind === 'icmp' && !unlinkedIds.includes(machineId));
     for (const own of ports.values()) {
-      if (await this.isDeaf(own, base, this.options.nodesWithoutLink(role))) {
+      const isHere = ({ address }: Heartbeat): boolean => nextTo(address, base)?.device === own.device;
+      if (trustsHeartbeats && pings.some((one) => one.isHeard && isHere(one))) continue;
+      if (
+        await this.isDeaf(
+          own,
+          pings.filter(isHere),
+          pings.filter((one) => !isHere(one)),
+        )
+      ) {
         this.lagsMs.set(role.id, DEAFNESS_LAG_MS);
         return `Nothing answers on ${own.device}, although nodes on that network answer by another path. Check the cable and the switch port.`;
       }
@@ -155,22 +168,22 @@ export class SegmentChecks {
    * Whether this node receives nothing on a device. Missing replies alone do not prove that: all other nodes may be
    * dead, and then this node is needed most.
    */
-  private async isDeaf(own: OwnAddress, base: readonly OwnAddress[], unlinkedIds: readonly string[]): Promise<boolean> {
-    const { network, heartbeats } = this.options;
-    const pings = heartbeats().filter(({ kind }) => kind === 'icmp');
-    const here = pings.filter(({ address }) => nextTo(address, base)?.device === own.device);
-    if (here.some(({ isHeard }) => isHeard)) return false;
-    // A node that has no link itself is silent for that reason.
-    const living = here.filter(
-      ({ machineId }) =>
-        !unlinkedIds.includes(machineId) && pings.some((one) => one.machineId === machineId && one.isHeard),
-    );
-    if (living.length === 0) return false;
+  private async isDeaf(own: OwnAddress, here: readonly Heartbeat[], elsewhere: readonly Heartbeat[]): Promise<boolean> {
+    const { network } = this.options;
+    const isHeardElsewhere = ({ machineId }: Heartbeat): boolean =>
+      elsewhere.some((one) => one.machineId === machineId && one.isHeard);
+    if (!here.some(isHeardElsewhere)) return false;
+    const living = here.filter((one) => one.isHeard || isHeardElsewhere(one));
     // Confirm with ARP or neighbour discovery, because a firewall may drop pings but does not drop these.
     const gateway = (await network.routeTo(own.address.includes(':') ? ELSEWHERE.ipv6 : ELSEWHERE.ipv4))?.via ?? [];
     const asked = [living.map(({ address }) => address), gateway].flat();
-    const answers = await Promise.all(asked.map((address) => network.probeNeighbour(address, own.device)));
-    return answers.every((mac) => mac === null);
+    // Writes may be waiting, so the first answer decides.
+    return new Promise((resolve, reject) => {
+      const probes = asked.map(async (address) => {
+        if ((await network.probeNeighbour(address, own.device)) !== null) resolve(false);
+      });
+      Promise.all(probes).then(() => resolve(true), reject);
+    });
   }
 
   /**
