@@ -46,9 +46,8 @@ export function renderRouting(
  * Each store has two upstreams. A reload closes the connections that are kept open, and nginx repeats only a request
  * that changes nothing. So other requests get a new connection.
  *
- * nginx repeats a request only with a server that it has not tried, so both sockets are listed again as backups. Those
- * entries spell the path differently, or nginx could pick another of the connections that have just been closed. A
- * connection through the detour is kept too, and is closed when the store's nginx is replaced the next time.
+ * nginx repeats a request only with a server that it has not tried, so the socket is also listed as a backup. That
+ * entry spells the path differently, or nginx could pick another of the connections that have just been closed.
  */
 function renderStores(sites: readonly WebSite[], places: WebPlaces): string[] {
   const states = new Map(sites.map(({ store, storeState }) => [store, storeState]));
@@ -56,9 +55,8 @@ function renderStores(sites: readonly WebSite[], places: WebPlaces): string[] {
     const detour = word(`${storeDetoursOf(places)}/${store}.sock`);
     const socket = word(storeSocketOf(places, store));
     const servers = `server unix:${socket} max_fails=0; server unix:${detour} max_fails=0 backup;`;
-    const again = [socket, detour].map((path) => `server unix:/.${path} max_fails=0 backup;`).join(' ');
     return [
-      `upstream ${upstreamOf(store)} { ${servers} ${again} keepalive 64; }`,
+      `upstream ${upstreamOf(store)} { ${servers} server unix:/.${socket} max_fails=0 backup; keepalive 64; }`,
       `upstream new_${upstreamOf(store)} { ${servers} }`,
     ];
   });

@@ -145,9 +145,14 @@ describe.skipIf(!canServe)('what the sites of a node share', { timeout: 120_000 
 
   it('forwards a request that missed the socket during the replacement, and reaches the detour only after it', async () => {
     await rig.part.storeServers.afterMount('s1');
-    const late = request({ socketPath: `${storeDetoursOf(rig.places)}/s1.sock`, agent: false }).end();
+    const socketPath = `${storeDetoursOf(rig.places)}/s1.sock`;
+    const late = request({ socketPath, agent: false });
+    // The front sends no such header, so it expects to keep the connection.
+    late.removeHeader('connection');
+    late.end();
     const [response] = (await once(late, 'response')) as [IncomingMessage];
-    expect(response.resume().headers.server).toContain('nginx');
+    // A connection that the front kept would lead to this nginx during the next replacement.
+    expect(response.resume().headers).toMatchObject({ server: 'nginx', connection: 'close' });
   });
 
   it('finishes the replacement of an nginx after a restart of the agent, and confines the new one', async () => {

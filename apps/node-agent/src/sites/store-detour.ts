@@ -1,5 +1,6 @@
 import { link, rm, stat } from 'node:fs/promises';
 import { connect } from 'node:net';
+import { Transform } from 'node:stream';
 import { storeDetoursOf, storeSocketOf, storeSocketsOf, type WebPlaces } from '#libs/sites';
 import { converse, httpGet } from '../daemons/probe.js';
 import { Mutex } from '../shared/mutex.js';
@@ -15,6 +16,24 @@ const QUEUE_MS = 5000;
 const LINGER_MS = 10_000;
 
 /**
+ * Adds `Connection: close` after the request line. Otherwise the front would keep the connection, and use it during the
+ * next replacement, when it leads to the nginx that is quitting.
+ */
+function addCloseHeader(): Transform {
+  let isAdded = false;
+  return new Transform({
+    transform(chunk: Buffer, _encoding, done): void {
+      const end = isAdded ? 0 : chunk.indexOf('\n') + 1;
+      if (end > 0) {
+        this.push(Buffer.concat([chunk.subarray(0, end), Buffer.from('Connection: close\r\n')]));
+        isAdded = true;
+      }
+      done(null, chunk.subarray(end));
+    },
+  });
+}
+
+/**
  * Holds the requests for a store while its nginx is replaced. The front tries the detour's socket whenever the socket
  * of the store refuses a connection.
  */
@@ -27,7 +46,7 @@ export class StoreDetour {
     private readonly places: Pick<WebPlaces, 'run'>,
     private readonly store: string,
   ) {
-    this.room = new WaitingRoom(storeDetoursOf(places), storeSocketsOf(places));
+    this.room = new WaitingRoom(storeDetoursOf(places), storeSocketsOf(places), addCloseHeader);
   }
 
   holdRequestsDuring(replace: () => Promise<void>): Promise<void> {

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { chmod, chown, rename, rm } from 'node:fs/promises';
+import { PassThrough, type Transform } from 'node:stream';
 
 /** The maximum number of waiting connections per socket. nginx would not open this many anyway. */
 const MAX_CONNECTIONS = 4096;
@@ -25,10 +26,14 @@ interface Listener {
 export class WaitingRoom {
   private readonly listeners = new Map<string, Listener>();
 
-  /** Requests for the program NAME wait at `folder`/NAME.sock, and are later forwarded to `programs`/NAME.sock. */
+  /**
+   * Requests for the program NAME wait at `folder`/NAME.sock, and are later forwarded to `programs`/NAME.sock. What a
+   * connection sends passes through a filter from `createFilter`.
+   */
   constructor(
     private readonly folder: string,
     private readonly programs: string,
+    private readonly createFilter: () => Transform = () => new PassThrough(),
   ) {}
 
   /** Starts accepting and holding requests for these programs. */
@@ -84,7 +89,7 @@ export class WaitingRoom {
     const program = connect({ path: `${this.programs}/${name}.sock`, allowHalfOpen: true });
     program.on('error', () => visitor.destroy());
     program.pipe(visitor);
-    visitor.pipe(program);
+    visitor.pipe(this.createFilter()).pipe(program);
     visitor.once('close', () => program.destroy());
   }
 
