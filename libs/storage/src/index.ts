@@ -25,6 +25,7 @@ export {
   type StoreServerStep,
   type ObservedFileSystem,
   type ObservedDirectory,
+  type NfsServerIdentity,
   type ObservedStoreServer,
 } from './store-server.js';
 export { asWeName, isReadOnly, mountAt, parseMounts, type Mount } from './mount-table.js';

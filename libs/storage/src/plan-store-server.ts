@@ -280,8 +280,9 @@ function planServing(mounted: readonly KeptStore[], observed: ObservedStoreServe
   );
   const isExported = observed.exports === text && exported.every((one) => inForce.has(one));
   if (!isExported) steps.push({ kind: 'write-exports', text, reason: 'exactly these clients may mount' });
-  if (mounted.length > 0 && (isNew || !observed.isServing || observed.hasLostDaemon === true)) {
-    const named = floating === undefined ? {} : { name: serverNameOf(floating) };
+  const first = floating ?? mounted[0];
+  if (first !== undefined && (isNew || !observed.isServing || observed.hasLostDaemon === true)) {
+    const named = { name: serverNameOf(first), store: first.name, isReplicated: floating !== undefined };
     const fault = observed.isServing ? 'rpc.mountd or nfsdcld has ended' : 'it is not running';
     steps.push({ kind: 'serve', ...named, reason: isNew ? 'its settings have changed' : fault });
   }

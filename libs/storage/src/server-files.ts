@@ -74,5 +74,5 @@ export function parseExportTable(text: string): string[] {
   });
 }
 
-/** The host name of a replicated store's NFS server, which is the same on both nodes. */
+/** The host name of a store's NFS server, which is the same on every node. */
 export const serverNameOf = ({ fsid }: KeptStore): string => `store-${fsid}`;

@@ -2,6 +2,13 @@ import { ARCHIVE } from './places.js';
 import type { FreeSpace } from './default-quotas.js';
 import type { ProjectQuota, ProjectUse } from './quotas.js';
 
+/** The NFS server is named after a store, so that its clients keep their locks when that store gains or loses a replica. */
+export interface NfsServerIdentity {
+  readonly name: string;
+  readonly store: string;
+  readonly isReplicated: boolean;
+}
+
 /** The contents of a store's image file or device. */
 export type Backing =
   /** The image file or device does not exist. */
@@ -56,7 +63,7 @@ export interface ObservedStoreServer {
 export type StoreServerStep = { readonly store?: string; readonly reason: string } & (
   | { readonly kind: 'make-root' | 'remove-root' | 'stop-serving' }
   /** `name` is the server name that clients see. It defaults to the node's host name. */
-  | { readonly kind: 'serve'; readonly name?: string }
+  | ({ readonly kind: 'serve' } & NfsServerIdentity)
   | { readonly kind: 'make-image' | 'grow-image'; readonly path: string; readonly sizeBytes: number }
   | { readonly kind: 'make-file-system'; readonly source: string; readonly uuid: string }
   | { readonly kind: 'mount-file-system'; readonly source: string; readonly isImage: boolean; readonly target: string }

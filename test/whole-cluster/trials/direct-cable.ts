@@ -42,12 +42,17 @@ async function replicateOver(experiment: Experiment, network: string): Promise<v
   const { cluster } = experiment;
   if ((await cluster.findHolder(STORE_ROLE)) !== (await cluster.findHolder('manager')))
     await handOver(experiment, STORE_ROLE);
+  const since = `@${Math.floor(Date.now() / 1000)}`;
   const impact = await experiment.observe(`The replication network becomes ${network}`, async () => {
     await cluster.cli(`stores unreplicate main ${WAIT}`);
     await untilReplicaIs(cluster, 'removed');
     await cluster.cli(`ha enable --replication-network ${network} --accept-warnings --skip-drill --wait`);
   });
   expectNoFailedRequest('The change of the replication network', impact);
+  for (const server of cluster.servers) {
+    const losses = await server.run(`journalctl --dmesg --since ${since} | sed -n '/NFS: .* lost .* locks/p'`);
+    expect(losses === '', `${server.name} has lost locks: ${losses}`);
+  }
 }
 
 async function breakCable(experiment: Experiment): Promise<void> {

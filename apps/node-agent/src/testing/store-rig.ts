@@ -69,7 +69,8 @@ export class StoreRig {
     this.driver = new StoreDriver({
       drbd: this.drbd(),
       service: {
-        start: (_store, beforeStep) => beforeStep({ kind: 'serve', reason: '' }),
+        start: (_store, beforeStep) =>
+          beforeStep({ kind: 'serve', name: '', store: '', isReplicated: true, reason: '' }),
         trouble: () => Promise.resolve(null),
         stop: () => this.disk.then(() => this.act('unmount')),
       },

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { LinuxNfsClients } from './linux-nfs-clients.js';
+import { LinuxNfsClients, moveClientRecords } from './linux-nfs-clients.js';
 
 const TABLES = ['rec-0000000000000007', 'rec-0000000000000008'];
 const [DEAD, LIVING] = ['Linux NFSv4.1 web-1', 'Linux NFSv4.1 web-10'];
@@ -53,4 +53,16 @@ describe('deleting the records of NFS clients', () => {
     expect([existsSync(path), await readFile(`${path}.damaged`)]).toEqual([false, damaged]);
     await expect(clients.prepareRecords('main', [DEAD])).resolves.toBeUndefined();
   });
+});
+
+it('moves the records, and replaces others only if asked', async () => {
+  const [{ path: own }, { path: other }] = [await createRecords(), await createRecords()];
+  await writeFile(other, 'other records');
+  await moveClientRecords(dirname(other), dirname(own), { replaces: false });
+  expect(await readFile(own, 'latin1')).toContain(LIVING);
+  await moveClientRecords(dirname(other), dirname(own), { replaces: true });
+  expect([await readFile(own, 'utf8'), existsSync(other)]).toEqual(['other records', false]);
+  await moveClientRecords(dirname(other), dirname(own), { replaces: true });
+  await moveClientRecords(dirname(own), join(dirname(other), 'new'), { replaces: false });
+  expect(await readFile(join(dirname(other), 'new/main.sqlite'), 'utf8')).toBe('other records');
 });

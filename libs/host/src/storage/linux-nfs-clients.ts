@@ -1,5 +1,5 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { readFile, rename } from 'node:fs/promises';
+import { mkdir, readFile, rename, rm } from 'node:fs/promises';
 import type { DatabaseSync } from 'node:sqlite';
 import { clientRecordsOf, type NfsClient, parseNfsClient } from '#libs/storage';
 import { writeWhole } from '../files/whole-file.js';
@@ -22,6 +22,15 @@ const readIfThere = (path: string): Promise<Buffer> =>
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return Buffer.alloc(0);
     throw error;
   });
+
+/** Moves the database of a stopped nfsdcld to another directory, if there is one. */
+export async function moveClientRecords(from: string, to: string, { replaces }: { replaces: boolean }): Promise<void> {
+  const [source, target] = [`${from}/${DATABASE}`, `${to}/${DATABASE}`];
+  if (!existsSync(source) || (!replaces && existsSync(target))) return;
+  await mkdir(to, { recursive: true, mode: 0o700 });
+  await writeWhole(target, await readFile(source), { mode: 0o600 });
+  await rm(source);
+}
 
 /** The clients of the kernel's NFS server, and the database in which nfsdcld lists those that may reclaim locks. */
 export class LinuxNfsClients implements NfsClientsPort {

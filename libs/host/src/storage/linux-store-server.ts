@@ -163,7 +163,7 @@ export class LinuxStoreServer implements StoreServerPort {
         await this.run('exportfs', ['-ra']);
         return;
       case 'serve':
-        await this.server.start(step.name);
+        await this.server.start(step);
         return;
       case 'stop-serving':
         await this.files.remove(EXPORTS_FILE);

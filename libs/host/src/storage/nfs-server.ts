@@ -1,18 +1,21 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { mkdir, readFile } from 'node:fs/promises';
 import { release } from 'node:os';
-import type { ObservedStoreServer } from '#libs/storage';
+import { clientRecordsOf, type NfsServerIdentity, type ObservedStoreServer } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
 import type { ModulePort } from '../network/network-port.js';
 import { hasSystemd, isSystemStopping } from '../systemd/system-state.js';
 import { preventWriteDelegations } from './delegations.js';
 import { readMounts } from './linux-mounts.js';
+import { moveClientRecords } from './linux-nfs-clients.js';
 import { asHost, NfsUnit } from './nfs-unit.js';
 
 const CONTROL = '/proc/fs/nfsd';
 /** The path that Debian's nfs.conf uses. */
 const PIPES = '/run/rpc_pipefs';
+/** Where nfsdcld lists the clients of unreplicated stores. */
+const NODE_RECORDS = '/var/lib/nfs/nfsdcld';
 const DAEMONS = ['rpc.mountd', 'nfsdcld'] as const;
 type Daemon = (typeof DAEMONS)[number];
 const TIMEOUT_MS = 60_000;
@@ -39,13 +42,17 @@ export class NfsServer {
     return { isServing, hasLostDaemon: isServing && this.hasLostDaemon() };
   }
 
-  /**
-   * Starts or restarts the server, which reads its settings only at startup. Clients wait in the meantime. Only the
-   * server of a replicated store has a `name`.
-   */
-  async start(name?: string): Promise<void> {
-    if (name !== undefined) await preventWriteDelegations(release());
-    await (hasSystemd() ? this.unit.start(name) : this.startByHand(name));
+  /** Starts or restarts the server, which reads its settings only at startup. Clients wait in the meantime. */
+  async start(identity: NfsServerIdentity): Promise<void> {
+    const { name, store, isReplicated } = identity;
+    if (isReplicated) await preventWriteDelegations(release());
+    // Without the records of a store that has just gained or lost its replica, its clients only lose their locks.
+    const fetchRecords = (): Promise<void> =>
+      (isReplicated
+        ? moveClientRecords(NODE_RECORDS, clientRecordsOf(store), { replaces: false })
+        : moveClientRecords(clientRecordsOf(store), NODE_RECORDS, { replaces: true })
+      ).catch(() => undefined);
+    await (hasSystemd() ? this.unit.start(identity, fetchRecords) : this.startByHand(name, fetchRecords));
     this.pids.clear();
   }
 
@@ -82,8 +89,9 @@ export class NfsServer {
     return pid !== undefined;
   }
 
-  private async startByHand(name: string | undefined): Promise<void> {
+  private async startByHand(name: string, whileStopped: () => Promise<void>): Promise<void> {
     await this.endByHand();
+    await whileStopped();
     await this.modules.load('nfsd');
     const mounts = await readMounts();
     const isMounted = (target: string): boolean => mounts.some((mount) => mount.target === target);
@@ -95,7 +103,7 @@ export class NfsServer {
     // start.
     await this.run('nfsdcld');
     await this.run('rpc.mountd', '-N', '2', '-N', '3');
-    await (name === undefined ? this.run('rpc.nfsd') : this.run('unshare', '--uts', 'sh', '-c', asHost(name)));
+    await this.run('unshare', '--uts', 'sh', '-c', asHost(name));
   }
 
   private async endByHand(): Promise<void> {

@@ -1,4 +1,4 @@
-import { existsSync, mkdtempSync, rmSync, statSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -7,6 +7,7 @@ import type { CommandRunner } from '../command/command-runner.js';
 import { LinuxFiles } from '../files/file-port.js';
 import { NfsUnit } from './nfs-unit.js';
 
+const REPLICATED = { name: 'store-1', isReplicated: true };
 const DONE = { exitCode: 0, stdout: '', stderr: '' };
 
 function makeUnit(): { unit: NfsUnit; dropIn: string; verbs: string[]; failing: Set<string> } {
@@ -29,7 +30,7 @@ describe(NfsUnit.name, () => {
     const { unit, dropIn, verbs } = makeUnit();
     await unit.prepareStandby('store-1');
     expect(verbs.splice(0)).toEqual(['stop', 'daemon-reload']);
-    await unit.start('store-1');
+    await unit.start(REPLICATED);
     await unit.stop();
     await unit.prepareStandby('store-1');
     expect(verbs.splice(0)).toEqual(['stop', 'restart', 'stop']);
@@ -39,7 +40,8 @@ describe(NfsUnit.name, () => {
 
   it('keeps a drop-in that everybody can read for as long as an unreplicated store is served', async () => {
     const { unit, dropIn } = makeUnit();
-    await unit.start();
+    await unit.start({ ...REPLICATED, isReplicated: false });
+    expect(readFileSync(dropIn, 'utf8')).toContain('hostname store-1');
     await unit.forgetName();
     expect([dirname(dropIn), dropIn].map((path) => statSync(path).mode & 0o777)).toEqual([0o755, 0o644]);
     await unit.stop();
@@ -66,7 +68,7 @@ describe(NfsUnit.name, () => {
       lines.push(args.join(' '));
       return args.includes('--job-mode=fail') ? Promise.reject(new DomainError(code, code)) : Promise.resolve(DONE);
     };
-    await Promise.allSettled([new NfsUnit({ run }, new LinuxFiles(), makeUnit().dropIn).start('store-1')]);
+    await Promise.allSettled([new NfsUnit({ run }, new LinuxFiles(), makeUnit().dropIn).start(REPLICATED)]);
     expect(lines).toEqual(['daemon-reload', 'stop --job-mode=fail nfs-server.service', ...expected]);
   });
 
@@ -74,7 +76,7 @@ describe(NfsUnit.name, () => {
     const { unit, verbs, failing } = makeUnit();
     failing.add('daemon-reload');
     await expect(unit.prepareStandby('store-1')).rejects.toThrow('timed out');
-    await unit.start('store-1');
+    await unit.start(REPLICATED);
     expect(verbs.slice(2)).toEqual(['daemon-reload', 'stop', 'restart']);
   });
 });

@@ -1,7 +1,7 @@
 import { chmod } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { DomainError } from '#libs/errors';
-import { EXPORT_ROOT } from '#libs/storage';
+import { EXPORT_ROOT, type NfsServerIdentity } from '#libs/storage';
 import type { CommandRunner } from '../command/command-runner.js';
 import type { FilePort } from '../files/file-port.js';
 
@@ -19,14 +19,15 @@ const WAITING = `[Unit]\nConditionPathIsMountPoint=${EXPORT_ROOT}\n`;
  * starts the server.
  */
 export const asHost = (name: string): string => `hostname ${name} && exec rpc.nfsd`;
-const dropInText = (name: string | undefined): string =>
-  name === undefined
-    ? WAITING
-    : `${WAITING}[Service]\nExecStart=\nExecStart=/usr/bin/unshare --uts /bin/sh -c "${asHost(name)}"\n`;
+const UNREPLICATED = '# The stores are not replicated.\n';
+const dropInText = (name: string, isReplicated = true): string =>
+  `${isReplicated ? '' : UNREPLICATED}${WAITING}[Service]\nExecStart=\nExecStart=/usr/bin/unshare --uts /bin/sh -c "${asHost(name)}"\n`;
+/** Release 0.4 gave the server of unreplicated stores no name. */
+const isUnreplicated = (dropIn: string): boolean => dropIn.startsWith(UNREPLICATED) || dropIn === WAITING;
 
 /**
- * Controls the NFS server through systemd. The server of a replicated store has a name, and its drop-in stays on both
- * nodes for as long as the replica exists, because a `daemon-reload` would delay each failover.
+ * Controls the NFS server through systemd. The drop-in of a replicated store stays on both nodes for as long as the
+ * replica exists, because a `daemon-reload` would delay each failover.
  */
 export class NfsUnit {
   /** Whether this object has stopped the server, and has not started it since. */
@@ -38,22 +39,24 @@ export class NfsUnit {
     private readonly dropIn = `/etc/systemd/system/${UNIT}.d/directorate.conf`,
   ) {}
 
-  async start(name?: string): Promise<void> {
-    await this.installDropIn(name);
-    if (name !== undefined) {
-      // A standby runs no server that anybody could be restarting, so its failover saves this call.
-      if (!this.isStopped) await this.stopAfterPendingStart();
-      await this.systemctl('stop', UNIT, TRACKING_UNIT);
-    }
+  async start(
+    { name, isReplicated }: Omit<NfsServerIdentity, 'store'>,
+    whileStopped?: () => Promise<void>,
+  ): Promise<void> {
+    await this.installDropIn(dropInText(name, isReplicated));
+    // A standby runs no server that anybody could be restarting, so its failover saves this call.
+    if (!this.isStopped) await this.stopAfterPendingStart();
+    await this.systemctl('stop', UNIT, TRACKING_UNIT);
+    await whileStopped?.();
     this.isStopped = false;
     await this.systemctl('restart', UNIT);
   }
 
   async stop(): Promise<void> {
     const text = await this.files.read(this.dropIn);
-    await this.systemctl('stop', UNIT, ...(text === WAITING ? [] : [TRACKING_UNIT]));
+    await this.systemctl('stop', UNIT, TRACKING_UNIT);
     this.isStopped = true;
-    if (text === WAITING) await this.removeDropIn();
+    if (text !== null && isUnreplicated(text)) await this.removeDropIn();
   }
 
   /** Also stops what Debian starts at boot or when the package is installed, so that a failover need not. */
@@ -61,12 +64,12 @@ export class NfsUnit {
     if (this.isStopped && (await this.files.read(this.dropIn)) === dropInText(name)) return;
     await this.systemctl('stop', UNIT, TRACKING_UNIT);
     this.isStopped = true;
-    await this.installDropIn(name);
+    await this.installDropIn(dropInText(name));
   }
 
   async forgetName(): Promise<void> {
     const text = await this.files.read(this.dropIn);
-    if (text !== null && text !== WAITING) await this.removeDropIn();
+    if (text !== null && !isUnreplicated(text)) await this.removeDropIn();
   }
 
   /** A plain stop would cancel a restart that an admin or a package's upgrade has begun, and make their command fail. */
@@ -80,9 +83,9 @@ export class NfsUnit {
     }
   }
 
-  private async installDropIn(name: string | undefined): Promise<void> {
-    const isNew = (await this.files.read(this.dropIn)) !== dropInText(name);
-    if (isNew) await this.files.write(this.dropIn, dropInText(name));
+  private async installDropIn(text: string): Promise<void> {
+    const isNew = (await this.files.read(this.dropIn)) !== text;
+    if (isNew) await this.files.write(this.dropIn, text);
     // systemd warns of unit files that not everybody can read.
     await chmod(dirname(this.dropIn), 0o755);
     await chmod(this.dropIn, 0o644);
