@@ -91,7 +91,10 @@ export interface Term {
   readonly isResumed?: boolean;
   /** Ends a step of `activate`, for the failover history. The title says what was done, such as `Mount the store`. */
   readonly finishStep?: (title: string) => void;
-  /** Resolves only if the arbiter stored the record during this term. */
+  /**
+   * Resolves only if the arbiter stored the record during this term. It can reject for a while although the term goes on,
+   * such as when this node's network port is dead.
+   */
   writeRecord(record: string): Promise<void>;
   /** Aborted as soon as the term has ended, its lease is in doubt, or this process leaves it to the next agent. */
   readonly signal: AbortSignal;

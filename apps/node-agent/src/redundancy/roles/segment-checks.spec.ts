@@ -8,20 +8,28 @@ import { SegmentChecks, type SegmentChecksOptions } from './segment-checks.js';
 const [LAN, CABLE, GATEWAY, ALIAS] = ['10.0.0.2', '10.0.1.2', '10.0.0.254', '10.0.0.50'];
 const ROLE = { addresses: [{ address: ALIAS }], candidates: [{ machineId: 'a' }] } as WriterRole;
 const READY = { standBy: () => Promise.resolve(null) } as unknown as RoleDriver;
-const WELL = { links: [0, 1], pings: [LAN, CABLE], neighbours: [] as string[], epoch: 4, withoutLink: [] as string[] };
+const WELL = {
+  links: [0, 1],
+  pings: [LAN, CABLE],
+  neighbours: [] as string[],
+  epoch: 4,
+  withoutLink: [] as string[],
+  gatewayDevice: 'eth0',
+  witnesses: [] as string[],
+};
 
-function createChecks(fault: Partial<typeof WELL>) {
-  const { links, pings, neighbours, withoutLink } = { ...WELL, ...fault };
+function createChecks(fault: Partial<typeof WELL>, clock = new FakeClock()) {
+  const { links, pings, neighbours, withoutLink, gatewayDevice, witnesses } = { ...WELL, ...fault };
   return new SegmentChecks({
     network: {
       probeNeighbour: (address) => Promise.resolve(neighbours.includes(address) ? '02:00:00:00:00:07' : null),
-      routeTo: () => Promise.resolve({ device: 'eth0', via: GATEWAY, source: null }),
+      routeTo: () => Promise.resolve({ device: gatewayDevice, via: GATEWAY, source: null }),
     },
     baseAddresses: () =>
       links.map((at) => ({ device: `eth${at}`, address: `10.0.${at}.1`, prefixLength: 24, mac: null })),
     heartbeats: () =>
-      [LAN, CABLE].map((address) => ({
-        machineId: 'b',
+      [LAN, CABLE, ...witnesses].map((address) => ({
+        machineId: witnesses.includes(address) ? 'w' : 'b',
         address,
         kind: 'icmp',
         isHeard: pings.includes(address),
@@ -32,7 +40,7 @@ function createChecks(fault: Partial<typeof WELL>) {
     nodesWithoutLink: () => withoutLink,
     isAssigned: () => false,
     repairAddresses: () => Promise.resolve(),
-    clock: new FakeClock(),
+    clock,
   });
 }
 
@@ -125,6 +133,8 @@ it('keeps the record for three leases while the port is dead, so that the standb
 it.each<[string, Partial<typeof WELL>, boolean]>([
   ['its own port has just died, and no heartbeat has noticed yet', {}, false],
   ["the standby's port has just died", { neighbours: [GATEWAY] }, true],
+  ['no third host could show whose port is dead', { pings: [CABLE], gatewayDevice: 'eth1' }, true],
+  ['the witness is silent too', { pings: [CABLE], gatewayDevice: 'eth1', witnesses: ['10.0.0.3'] }, false],
   ['the standby is dead', { pings: [] }, true],
   ['the standby is heard only in the network of the role', { pings: [LAN] }, true],
 ])('lets a holder write the record, or not, when %s', async (_when, fault, isWritten) => {
@@ -133,4 +143,17 @@ it.each<[string, Partial<typeof WELL>, boolean]>([
   const driver = createChecks(fault).around({ ...READY, activate });
   await Promise.allSettled([driver.activate({ ...ROLE, leaseSeconds: 3 }, { writeRecord } as unknown as Term)]);
   expect(writeRecord).toHaveBeenCalledTimes(Number(isWritten));
+});
+
+it('writes the record in the end if the network passes pings, but no neighbour probes', async () => {
+  const [clock, role] = [new FakeClock(), { ...ROLE, leaseSeconds: 3 }];
+  const serve: RoleDriver['serve'] = (_role, term) => term.writeRecord('alone').then(() => null, String);
+  const checks = createChecks({}, clock);
+  const [driver, writeRecord] = [checks.around({ ...READY, serve }), vi.fn<Term['writeRecord']>()];
+  const term = { writeRecord } as unknown as Term;
+  for (let second = 0; second < 10; second++) {
+    await driver.serve(role, term);
+    clock.pass(1000);
+  }
+  expect(writeRecord).toHaveBeenCalledOnce();
 });

@@ -1,7 +1,7 @@
 import type { WriterRole } from '#libs/contracts';
 import { isInNetwork } from '#libs/domain';
 import type { NetworkPort } from '#libs/host';
-import type { RoleAddress, RoleDriver, Term } from '#libs/redundancy';
+import { type RoleAddress, type RoleDriver, Stopwatch, type Term } from '#libs/redundancy';
 import type { OwnAddress } from '../../machine/machine-facts.js';
 import type { Clock } from '../../shared/clock.js';
 import { Mutex } from '../../shared/mutex.js';
@@ -24,6 +24,12 @@ export interface SegmentChecksOptions {
   readonly clock: Pick<Clock, 'monotonicMs'>;
 }
 
+/** The network of one of this node's devices, with the pings of the other nodes in it. */
+interface Segment {
+  readonly own: OwnAddress;
+  readonly pings: readonly Heartbeat[];
+}
+
 /** Documentation addresses (RFC 5737, RFC 3849), used only to find the default gateway. No packet is sent to them. */
 const ELSEWHERE = { ipv4: '192.0.2.1', ipv6: '2001:db8::1' };
 
@@ -35,7 +41,6 @@ const LEAVING_LEASES = 3;
 /** Checks what a lease cannot show: that a role's clients would reach this node, and no other host. */
 export class SegmentChecks {
   private readonly lagsMs = new Map<string, number>();
-  private readonly deadSinceMs = new Map<string, number>();
   private readonly heldRoles = new Map<string, WriterRole>();
   private readonly guardedTerms = new WeakMap<Term, Term>();
   private readonly unlinkedRoleIds = new Set<string>();
@@ -111,25 +116,23 @@ export class SegmentChecks {
     // Drivers recognise a term by its identity.
     return this.guardedTerms.getOrInsertComputed(term, () => {
       const writes = new Mutex();
+      const portWatch = new Stopwatch(this.options.clock);
       const writeRecord = (record: string): Promise<void> =>
         writes.run(async () => {
-          await this.assertNotLeaving(this.heldRoles.get(role.id) ?? role);
+          const held = this.heldRoles.get(role.id) ?? role;
+          const fault = await this.deadPort(held, (segment) => this.isCutOff(segment));
+          const unchangedMs = portWatch.msAt(fault !== null);
+          if (fault !== null && unchangedMs < LEAVING_LEASES * held.leaseSeconds * 1000) throw new Error(fault);
           await term.writeRecord(record);
         });
       return { ...term, writeRecord };
     });
   }
 
-  private async assertNotLeaving(role: WriterRole): Promise<void> {
-    // A service can give up on its standby before the heartbeats have missed it.
-    const fault = await this.deadPort(role, { trustsHeartbeats: false });
-    if (fault === null) return;
-    const nowMs = this.options.clock.monotonicMs();
-    const deadMs = nowMs - this.deadSinceMs.getOrInsert(role.id, nowMs);
-    if (deadMs < LEAVING_LEASES * role.leaseSeconds * 1000) throw new Error(fault);
-  }
-
-  private async deadPort(role: WriterRole, { trustsHeartbeats = true } = {}): Promise<string | null> {
+  private async deadPort(
+    role: WriterRole,
+    isDead = (segment: Segment) => this.isDeaf(segment),
+  ): Promise<string | null> {
     const base = this.options.baseAddresses();
     const ports = new Map<string, OwnAddress>();
     for (const address of role.addresses.map((one) => one.uplinkIp ?? one.address)) {
@@ -140,47 +143,51 @@ export class SegmentChecks {
       }
       if (!ports.has(own.device)) ports.set(own.device, own);
     }
-    // A node that has no link itself is silent for that reason.
+    // The silence of a node that has no link itself says nothing about this node's port.
     const unlinkedIds = this.options.nodesWithoutLink(role);
     const pings = this.options
       .heartbeats()
       .filter(({ kind, machineId }) => kind === 'icmp' && !unlinkedIds.includes(machineId));
     for (const own of ports.values()) {
-      const isHere = ({ address }: Heartbeat): boolean => nextTo(address, base)?.device === own.device;
-      if (trustsHeartbeats && pings.some((one) => one.isHeard && isHere(one))) continue;
-      if (
-        await this.isDeaf(
-          own,
-          pings.filter(isHere),
-          pings.filter((one) => !isHere(one)),
-        )
-      ) {
+      const here = pings.filter(({ address }) => nextTo(address, base)?.device === own.device);
+      const elsewhere = pings.filter((one) => one.isHeard && !here.includes(one));
+      // Missing replies alone prove nothing: all other nodes may be dead, and then this node is needed most.
+      if (!here.some(({ machineId }) => elsewhere.some((one) => one.machineId === machineId))) continue;
+      if (await isDead({ own, pings: here })) {
         this.lagsMs.set(role.id, DEAFNESS_LAG_MS);
         return `Nothing answers on ${own.device}, although nodes on that network answer by another path. Check the cable and the switch port.`;
       }
     }
     this.lagsMs.delete(role.id);
-    this.deadSinceMs.delete(role.id);
     return null;
   }
 
+  /** Whether this node receives nothing on a device. A firewall may drop pings, but does not drop neighbour probes. */
+  private async isDeaf(segment: Segment): Promise<boolean> {
+    if (segment.pings.some(({ isHeard }) => isHeard)) return false;
+    return this.areSilent(await this.listNeighbours(segment), segment.own);
+  }
+
   /**
-   * Whether this node receives nothing on a device. Missing replies alone do not prove that: all other nodes may be
-   * dead, and then this node is needed most.
+   * Like `isDeaf`, but for a service that gives up on its standby before the heartbeats have missed it. If there is no
+   * third host to ask, the standby finds its own port dead too, and would not take over.
    */
-  private async isDeaf(own: OwnAddress, here: readonly Heartbeat[], elsewhere: readonly Heartbeat[]): Promise<boolean> {
-    const { network } = this.options;
-    const isHeardElsewhere = ({ machineId }: Heartbeat): boolean =>
-      elsewhere.some((one) => one.machineId === machineId && one.isHeard);
-    if (!here.some(isHeardElsewhere)) return false;
-    const living = here.filter((one) => one.isHeard || isHeardElsewhere(one));
-    // Confirm with ARP or neighbour discovery, because a firewall may drop pings but does not drop these.
-    const gateway = (await network.routeTo(own.address.includes(':') ? ELSEWHERE.ipv6 : ELSEWHERE.ipv4))?.via ?? [];
-    const asked = [living.map(({ address }) => address), gateway].flat();
-    // Writes may be waiting, so the first answer decides.
+  private async isCutOff(segment: Segment): Promise<boolean> {
+    const neighbours = await this.listNeighbours(segment);
+    return neighbours.length > 1 && this.areSilent(neighbours, segment.own);
+  }
+
+  private async listNeighbours({ own, pings }: Segment): Promise<string[]> {
+    const route = await this.options.network.routeTo(own.address.includes(':') ? ELSEWHERE.ipv6 : ELSEWHERE.ipv4);
+    const gateway = (route?.device === own.device ? route.via : null) ?? [];
+    return [pings.map(({ address }) => address), gateway].flat();
+  }
+
+  /** Resolves at the first answer, because writes may be waiting. */
+  private areSilent(addresses: readonly string[], { device }: OwnAddress): Promise<boolean> {
     return new Promise((resolve, reject) => {
-      const probes = asked.map(async (address) => {
-        if ((await network.probeNeighbour(address, own.device)) !== null) resolve(false);
+      const probes = addresses.map(async (address) => {
+        if ((await this.options.network.probeNeighbour(address, device)) !== null) resolve(false);
       });
       Promise.all(probes).then(() => resolve(true), reject);
     });
