@@ -62,7 +62,6 @@ export interface ObservedStoreServer {
 /** One change to the node. `store` is absent if the step affects all stores. */
 export type StoreServerStep = { readonly store?: string; readonly reason: string } & (
   | { readonly kind: 'make-root' | 'remove-root' | 'stop-serving' }
-  /** `name` is the server name that clients see. It defaults to the node's host name. */
   | ({ readonly kind: 'serve' } & NfsServerIdentity)
   | { readonly kind: 'make-image' | 'grow-image'; readonly path: string; readonly sizeBytes: number }
   | { readonly kind: 'make-file-system'; readonly source: string; readonly uuid: string }

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -65,4 +65,21 @@ it('moves the records, and replaces others only if asked', async () => {
   await moveClientRecords(dirname(other), dirname(own), { replaces: true });
   await moveClientRecords(dirname(own), join(dirname(other), 'new'), { replaces: false });
   expect(await readFile(join(dirname(other), 'new/main.sqlite'), 'utf8')).toBe('other records');
+});
+
+it('moves a journal only together with its own database', async () => {
+  const [{ path: own }, { path: other }] = [await createRecords(), await createRecords()];
+  await writeFile(`${own}-journal`, 'of the replaced database');
+  await moveClientRecords(dirname(other), dirname(own), { replaces: true });
+  expect(existsSync(`${own}-journal`)).toBe(false);
+  await writeFile(`${own}-journal`, 'unfinished');
+  await moveClientRecords(dirname(own), dirname(other), { replaces: true });
+  expect([await readFile(`${other}-journal`, 'utf8'), existsSync(`${own}-journal`)]).toEqual(['unfinished', false]);
+});
+
+it("does not replace damaged records with those of the node's former stores", async () => {
+  const [{ path: own }, { path: other }] = [await createRecords(), await createRecords()];
+  await rename(own, `${own}.damaged`);
+  await moveClientRecords(dirname(other), dirname(own), { replaces: false });
+  expect(existsSync(own)).toBe(false);
 });

@@ -23,13 +23,19 @@ const readIfThere = (path: string): Promise<Buffer> =>
     throw error;
   });
 
-/** Moves the database of a stopped nfsdcld to another directory, if there is one. */
+/**
+ * Moves the database of a stopped nfsdcld to another directory, if there is one. Without `replaces`, that directory must
+ * have had no database, not even a damaged one.
+ */
 export async function moveClientRecords(from: string, to: string, { replaces }: { replaces: boolean }): Promise<void> {
   const [source, target] = [`${from}/${DATABASE}`, `${to}/${DATABASE}`];
-  if (!existsSync(source) || (!replaces && existsSync(target))) return;
+  if (!existsSync(source) || (!replaces && [target, `${target}.damaged`].some(existsSync))) return;
   await mkdir(to, { recursive: true, mode: 0o700 });
-  await writeWhole(target, await readFile(source), { mode: 0o600 });
-  await rm(source);
+  // SQLite would roll an unfinished transaction back into whichever database is beside its journal.
+  await rm(`${target}-journal`, { force: true });
+  const suffixes = ['', '-journal'].filter((suffix) => existsSync(source + suffix));
+  for (const suffix of suffixes) await writeWhole(target + suffix, await readFile(source + suffix), { mode: 0o600 });
+  for (const suffix of suffixes) await rm(source + suffix);
 }
 
 /** The clients of the kernel's NFS server, and the database in which nfsdcld lists those that may reclaim locks. */

@@ -45,8 +45,8 @@ export class NfsServer {
   /** Starts or restarts the server, which reads its settings only at startup. Clients wait in the meantime. */
   async start(identity: NfsServerIdentity): Promise<void> {
     const { name, store, isReplicated } = identity;
-    if (isReplicated) await preventWriteDelegations(release());
-    // Without the records of a store that has just gained or lost its replica, its clients only lose their locks.
+    await preventWriteDelegations(release());
+    // The list of clients follows a store that gains or loses its replica. An error is ignored: it costs only the locks.
     const fetchRecords = (): Promise<void> =>
       (isReplicated
         ? moveClientRecords(NODE_RECORDS, clientRecordsOf(store), { replaces: false })

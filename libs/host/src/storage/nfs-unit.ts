@@ -19,6 +19,7 @@ const WAITING = `[Unit]\nConditionPathIsMountPoint=${EXPORT_ROOT}\n`;
  * starts the server.
  */
 export const asHost = (name: string): string => `hostname ${name} && exec rpc.nfsd`;
+/** Marks the drop-in that is removed when the server stops. */
 const UNREPLICATED = '# The stores are not replicated.\n';
 const dropInText = (name: string, isReplicated = true): string =>
   `${isReplicated ? '' : UNREPLICATED}${WAITING}[Service]\nExecStart=\nExecStart=/usr/bin/unshare --uts /bin/sh -c "${asHost(name)}"\n`;
