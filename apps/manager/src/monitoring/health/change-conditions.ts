@@ -1,15 +1,21 @@
 import type { Condition } from '../../fleet/observations/machine-condition.js';
+import type { RunningChanges } from '../../platform/database/running-changes.js';
 
 const SLOW_CHANGE_MS = 5000;
+const OVERLOADED: Condition = {
+  state: 'degraded',
+  reason: `The last changes of the configuration each took more than ${SLOW_CHANGE_MS / 1000} s. Check the load of the manager's node.`,
+};
 
 /**
  * Says why the configuration cannot be changed now, or nothing if it can. That only degrades the cluster, because the
  * nodes keep serving with the configuration that they have.
  */
-export function judgeChanges(writeRefusal: string | null, longestChangeMs: number): Condition[] {
+export function judgeChanges(writeRefusal: string | null, changes: RunningChanges): Condition[] {
   if (writeRefusal !== null)
     return [{ state: 'degraded', reason: `The manager's database accepts no writes: ${writeRefusal}` }];
-  if (longestChangeMs <= SLOW_CHANGE_MS) return [];
+  const longestChangeMs = changes.longestMs();
+  if (longestChangeMs <= SLOW_CHANGE_MS) return changes.quickestRecentMs() > SLOW_CHANGE_MS ? [OVERLOADED] : [];
   const seconds = Math.floor(longestChangeMs / 1000);
   const reason = `A change of the configuration has been running for ${seconds} s. Other changes may have to wait for it.`;
   return [{ state: 'degraded', reason }];

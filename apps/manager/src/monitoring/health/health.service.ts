@@ -84,7 +84,7 @@ export class HealthService {
       nodes: [...weighSilentNodes(nodes), ...judgeOverlayLinks(inService)],
       services: [...findUnheldVirtualIps(this.reports.readFor(machines)), ...settled],
       ...features,
-      changes: judgeChanges(this.writeProbe.refusal(), this.changes.longestMs()),
+      changes: judgeChanges(this.writeProbe.refusal(), this.changes),
     };
     // In a rehearsal, an outage alarm can be about an external server that was left out on purpose.
     const raised = this.rehearsal.isOn ? [] : alarms.oldest;
