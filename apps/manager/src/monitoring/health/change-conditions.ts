@@ -1,10 +1,9 @@
 import type { Condition } from '../../fleet/observations/machine-condition.js';
-import type { RunningChanges } from '../../platform/database/running-changes.js';
+import { type RunningChanges, SLOW_CHANGE_MS } from '../../platform/database/running-changes.js';
 
-const SLOW_CHANGE_MS = 5000;
 const OVERLOADED: Condition = {
   state: 'degraded',
-  reason: `The last changes of the configuration each took more than ${SLOW_CHANGE_MS / 1000} s. Check the load of the manager's node.`,
+  reason: `Several recent changes of the configuration took more than ${SLOW_CHANGE_MS / 1000} s. Check the load of the manager's node.`,
 };
 
 /**
@@ -15,7 +14,7 @@ export function judgeChanges(writeRefusal: string | null, changes: RunningChange
   if (writeRefusal !== null)
     return [{ state: 'degraded', reason: `The manager's database accepts no writes: ${writeRefusal}` }];
   const longestChangeMs = changes.longestMs();
-  if (longestChangeMs <= SLOW_CHANGE_MS) return changes.quickestRecentMs() > SLOW_CHANGE_MS ? [OVERLOADED] : [];
+  if (longestChangeMs <= SLOW_CHANGE_MS) return changes.isOverloaded() ? [OVERLOADED] : [];
   const seconds = Math.floor(longestChangeMs / 1000);
   const reason = `A change of the configuration has been running for ${seconds} s. Other changes may have to wait for it.`;
   return [{ state: 'degraded', reason }];

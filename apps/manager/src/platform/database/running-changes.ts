@@ -1,7 +1,8 @@
 import { Injectable } from '@nestjs/common';
 
-const REMEMBERED_COUNT = 3;
-const REMEMBERED_MS = 20_000;
+export const SLOW_CHANGE_MS = 5000;
+/** The manager is overloaded after this many slow changes within a period, until none has ended for `calmMs`. */
+const OVERLOAD = { count: 3, periodMs: 60_000, calmMs: 10_000 };
 
 /**
  * Measures how long changes take, so that the cluster's health can report a stall or an overload.
@@ -11,7 +12,8 @@ const REMEMBERED_MS = 20_000;
 export class RunningChanges {
   /** Oldest first. */
   private readonly running = new Set<{ readonly sinceMs: number }>();
-  private finished: { readonly tookMs: number; readonly untilMs: number }[] = [];
+  /** When the last few slow changes ended, newest first. */
+  private slowEndsMs: number[] = [];
 
   async track<T>(work: () => Promise<T>): Promise<T> {
     const entry = { sinceMs: performance.now() };
@@ -20,16 +22,16 @@ export class RunningChanges {
       return await work();
     } finally {
       this.running.delete(entry);
-      const untilMs = performance.now();
-      this.finished = [...this.finished, { tookMs: untilMs - entry.sinceMs, untilMs }].slice(-REMEMBERED_COUNT);
+      const nowMs = performance.now();
+      if (nowMs - entry.sinceMs > SLOW_CHANGE_MS)
+        this.slowEndsMs = [nowMs, ...this.slowEndsMs].slice(0, OVERLOAD.count);
     }
   }
 
-  /** Returns the time of the quickest of the last few changes, or 0 if there have been too few, or none lately. */
-  quickestRecentMs(): number {
-    const newest = this.finished[REMEMBERED_COUNT - 1];
-    if (newest === undefined || performance.now() - newest.untilMs > REMEMBERED_MS) return 0;
-    return Math.min(...this.finished.map(({ tookMs }) => tookMs));
+  /** Quick changes in between do not count, because small changes stay quick on an overloaded manager. */
+  isOverloaded(): boolean {
+    const ageMs = (index: number): number => performance.now() - (this.slowEndsMs[index] ?? -Infinity);
+    return ageMs(0) < OVERLOAD.calmMs && ageMs(OVERLOAD.count - 1) < OVERLOAD.periodMs;
   }
 
   /** Returns 0 if no change is running. */
