@@ -149,10 +149,12 @@ export class SegmentChecks {
       .heartbeats()
       .filter(({ kind, machineId }) => kind === 'icmp' && !unlinkedIds.includes(machineId));
     for (const own of ports.values()) {
-      const here = pings.filter(({ address }) => nextTo(address, base)?.device === own.device);
-      const elsewhere = pings.filter((one) => one.isHeard && !here.includes(one));
+      const { here = [], elsewhere = [] } = Object.groupBy(pings, ({ address }) =>
+        nextTo(address, base)?.device === own.device ? 'here' : 'elsewhere',
+      );
+      const aliveIds = new Set(elsewhere.flatMap(({ machineId, isHeard }) => (isHeard ? machineId : [])));
       // Missing replies alone prove nothing: all other nodes may be dead, and then this node is needed most.
-      if (!here.some(({ machineId }) => elsewhere.some((one) => one.machineId === machineId))) continue;
+      if (!here.some(({ machineId }) => aliveIds.has(machineId))) continue;
       if (await isDead({ own, pings: here })) {
         this.lagsMs.set(role.id, DEAFNESS_LAG_MS);
         return `Nothing answers on ${own.device}, although nodes on that network answer by another path. Check the cable and the switch port.`;
