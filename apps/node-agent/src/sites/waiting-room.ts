@@ -14,7 +14,7 @@ interface SocketOwner {
 
 interface Listener {
   readonly server: Server;
-  /** Null while new connections are forwarded at once. */
+  /** The connections that are being held. Null after `release`, when new connections are forwarded without waiting. */
   waiting: Set<Socket> | null;
 }
 

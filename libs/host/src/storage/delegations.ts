@@ -7,8 +7,8 @@ const LEASES = '/proc/sys/fs/leases-enable';
 
 /**
  * Keeps the NFS server from granting write delegations until the next boot. With them, nodes that appended to one file
- * under a lock overwrote each other's lines after reclaiming their locks. The only switch is the one for all file leases, which
- * also ends read delegations, so it is left alone on kernels that grant no write delegations.
+ * under a lock overwrote each other's lines after reclaiming their locks. The only switch is the one for all file
+ * leases, which also ends read delegations, so it is left alone on kernels that grant no write delegations.
  */
 export async function preventWriteDelegations(kernelRelease: string, switchPath = LEASES): Promise<void> {
   if (isAtLeast(kernelRelease, WRITE_DELEGATIONS_SINCE)) await writeFile(switchPath, '0\n');

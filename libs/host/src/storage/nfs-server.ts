@@ -46,7 +46,9 @@ export class NfsServer {
   async start(identity: NfsServerIdentity): Promise<void> {
     const { name, store, isReplicated } = identity;
     await preventWriteDelegations(release());
-    // The list of clients follows a store that gains or loses its replica. An error is ignored: it costs only the locks.
+    // Only the clients in nfsdcld's database may reclaim their locks. That database is on the store if the store is
+    // replicated, and otherwise on the node, so it moves when a replica is added or removed. If the move fails, the
+    // clients lose their locks, which is better than a server that does not start.
     const fetchRecords = (): Promise<void> =>
       (isReplicated
         ? moveClientRecords(NODE_RECORDS, clientRecordsOf(store), { replaces: false })

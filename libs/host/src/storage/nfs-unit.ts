@@ -19,11 +19,11 @@ const WAITING = `[Unit]\nConditionPathIsMountPoint=${EXPORT_ROOT}\n`;
  * starts the server.
  */
 export const asHost = (name: string): string => `hostname ${name} && exec rpc.nfsd`;
-/** Marks the drop-in that is removed when the server stops. */
+/** The first line of the drop-in for unreplicated stores. `stop` removes a drop-in that has it, and keeps any other. */
 const UNREPLICATED = '# The stores are not replicated.\n';
 const dropInText = (name: string, isReplicated = true): string =>
   `${isReplicated ? '' : UNREPLICATED}${WAITING}[Service]\nExecStart=\nExecStart=/usr/bin/unshare --uts /bin/sh -c "${asHost(name)}"\n`;
-/** Release 0.4 gave the server of unreplicated stores no name. */
+/** For unreplicated stores, release 0.4 wrote a drop-in that has only the text `WAITING`. */
 const isUnreplicated = (dropIn: string): boolean => dropIn.startsWith(UNREPLICATED) || dropIn === WAITING;
 
 /**

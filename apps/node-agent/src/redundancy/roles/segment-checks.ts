@@ -113,7 +113,7 @@ export class SegmentChecks {
    */
   private guardRecord(role: WriterRole, term: Term): Term {
     this.heldRoles.set(role.id, role);
-    // Drivers recognise a term by its identity.
+    // Drivers compare terms with ===, so a term must always get the same wrapper.
     return this.guardedTerms.getOrInsertComputed(term, () => {
       const writes = new Mutex();
       const portWatch = new Stopwatch(this.options.clock);
@@ -164,15 +164,15 @@ export class SegmentChecks {
     return null;
   }
 
-  /** Whether this node receives nothing on a device. A firewall may drop pings, but does not drop neighbour probes. */
+  /** Whether this node receives nothing on a device. Lost pings are confirmed with ARP, because a firewall may drop pings. */
   private async isDeaf(segment: Segment): Promise<boolean> {
     if (segment.pings.some(({ isHeard }) => isHeard)) return false;
     return this.areSilent(await this.listNeighbours(segment), segment.own);
   }
 
   /**
-   * Like `isDeaf`, but for a service that gives up on its standby before the heartbeats have missed it. If there is no
-   * third host to ask, the standby finds its own port dead too, and would not take over.
+   * Like `isDeaf`, but it ignores the last pings, because DRBD or MariaDB can notice a dead port before a ping does.
+   * It is false if the standby is the only other host in the network: neither node then knows whose port is dead.
    */
   private async isCutOff(segment: Segment): Promise<boolean> {
     const neighbours = await this.listNeighbours(segment);
@@ -185,7 +185,10 @@ export class SegmentChecks {
     return [pings.map(({ address }) => address), gateway].flat();
   }
 
-  /** Resolves at the first answer, because writes may be waiting. */
+  /**
+   * Whether none of the addresses answers ARP or neighbour discovery on the device. It returns false at the first answer,
+   * because a store's or a database's writes can be waiting for the result.
+   */
   private areSilent(addresses: readonly string[], { device }: OwnAddress): Promise<boolean> {
     return new Promise((resolve, reject) => {
       const probes = addresses.map(async (address) => {
