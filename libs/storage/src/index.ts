@@ -38,6 +38,7 @@ export {
   keptAt,
   RECOVERED,
   sourceOf,
+  stagedAt,
   USE_ROOT,
   usedAt,
 } from './places.js';

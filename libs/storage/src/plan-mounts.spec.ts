@@ -45,6 +45,25 @@ describe(planMounts.name, () => {
     ]);
   });
 
+  it('mounts a store that has moved before it gives up the old mount, unless that one is broken', () => {
+    const store = nfs('s1', '10.88.0.200');
+    const source = { ...store.source, version: '4.1', formerServers: ['10.88.0.5'] } as MountedStore['source'];
+    const desired = [{ ...store, source }, own];
+    expect(plan({ desired })).toEqual([
+      'mount 10.88.0.200:/s1 /srv/stores/.next-s1',
+      'replace the mount at /srv/stores/s1 with /srv/stores/.next-s1',
+    ]);
+    expect(plan({ desired, broken: { s1: 'it hangs' } })).toEqual([
+      'umount -l /srv/stores/s1',
+      'mount 10.88.0.200:/s1 /srv/stores/s1',
+    ]);
+  });
+
+  it('unmounts what an interrupted change has left', () => {
+    const table = `${TABLE}\n141 65 0:42 / /srv/stores/.next-s1 rw - nfs4 10.88.0.200:/s1 rw,vers=4.1`;
+    expect(plan({}, table)).toEqual(['umount -l /srv/stores/.next-s1']);
+  });
+
   it('replaces a broken mount, using whichever server answers', () => {
     expect(plan({ broken: { s1: 'it hangs' } })).toEqual([
       'umount -l /srv/stores/s1',

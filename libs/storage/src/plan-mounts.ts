@@ -1,6 +1,6 @@
 import type { MountedStore } from '#libs/contracts';
 import { mountAt, type Mount } from './mount-table.js';
-import { keptAt, usedAt } from './places.js';
+import { keptAt, stagedAt, usedAt } from './places.js';
 
 type NfsSource = Extract<MountedStore['source'], { kind: 'nfs' }>;
 
@@ -8,6 +8,8 @@ type NfsSource = Extract<MountedStore['source'], { kind: 'nfs' }>;
 export type MountStep = { readonly store: string; readonly target: string; readonly reason: string } & (
   | { readonly kind: 'mount-nfs'; readonly source: NfsSource }
   | { readonly kind: 'bind'; readonly from: string }
+  /** Moves the mount at `from` to the target, and unmounts the one that is there lazily. */
+  | { readonly kind: 'swap'; readonly from: string }
   /** `isLazy` unmounts immediately, even with open files. Otherwise a lazy unmount is only the fallback. */
   | { readonly kind: 'unmount'; readonly isLazy: boolean }
 );
@@ -44,6 +46,10 @@ export function planMounts({ desired, managed, broken }: MountsAim, mounts: read
       const base = { store: name, target: usedAt(name), reason: 'this node no longer uses the store' };
       return { kind: 'unmount', ...base, isLazy: broken[name] !== undefined };
     });
+  for (const name of managed.filter((one) => mountAt(mounts, stagedAt(one)) !== undefined)) {
+    const reason = 'a change of the mount was interrupted';
+    steps.push({ kind: 'unmount', store: name, target: stagedAt(name), reason, isLazy: true });
+  }
   const refusals: MountRefusal[] = [];
   for (const store of desired) {
     const { name, source } = store;
@@ -64,6 +70,16 @@ export function planMounts({ desired, managed, broken }: MountsAim, mounts: read
         continue;
       }
       const reason = broken[name] ?? `${present.source} is mounted there`;
+      // A store that has only moved stays in use. Programs would take the empty mount point for missing files.
+      const hasMoved = source.kind === 'nfs' && source.formerServers !== undefined && isNfs(present);
+      if (hasMoved && broken[name] === undefined) {
+        const from = stagedAt(name);
+        steps.push(
+          { kind: 'mount-nfs', ...base, target: from, source, reason },
+          { kind: 'swap', ...base, from, reason },
+        );
+        continue;
+      }
       steps.push({ kind: 'unmount', ...base, reason, isLazy: true });
     }
     steps.push(
@@ -81,6 +97,8 @@ export const nfsSource = (server: string, path: string): string =>
 
 /** The server's address in the source of an NFS mount. */
 export const serverOf = (source: string): string => source.replace(/:\/.*$/, '').replace(/^\[(.*)\]$/, '$1');
+
+const isNfs = ({ type }: Mount): boolean => /^nfs4?$/.test(type);
 
 function isMountOf(source: MountedStore['source'], mount: Mount, kept: Mount | undefined): boolean {
   if (source.kind === 'own') return mount.device === kept?.device;
@@ -105,8 +123,8 @@ export function nfsOptions(version: NfsSource['version']): string {
 }
 
 /** Whether this is an NFS mount without `actimeo=1`, as release 0.3 made them. The option cannot be changed in place. */
-export const cachesAttributesLong = ({ type, options }: Mount): boolean =>
-  /^nfs4?$/.test(type) && !['acregmax=1', 'acdirmax=1'].every((option) => options.includes(option));
+export const cachesAttributesLong = (mount: Mount): boolean =>
+  isNfs(mount) && !['acregmax=1', 'acdirmax=1'].every((option) => mount.options.includes(option));
 
 /**
  * Returns the mount(8) arguments for a second mount on top of an NFS mount, which bypasses this node's cache of it.
@@ -124,6 +142,8 @@ export function describeMountStep(step: MountStep): string {
       return `mount ${nfsSource(step.source.servers[0] ?? '', step.source.path)} ${step.target}`;
     case 'bind':
       return `mount --bind ${step.from} ${step.target}`;
+    case 'swap':
+      return `replace the mount at ${step.target} with ${step.from}`;
     case 'unmount':
       return `umount ${step.isLazy ? '-l ' : ''}${step.target}`;
   }

@@ -1,7 +1,7 @@
 /** The trials with a cable between the two servers, which `docs/two-servers.md` describes. */
 import type { Schemas } from '#libs/api-client';
 import { DRBD } from '#libs/storage';
-import { expect, waitUnless } from '../../../lab/src/checks/expect.js';
+import { expect, expectEqual, waitUnless } from '../../../lab/src/checks/expect.js';
 import type { Machine } from '../../../lab/src/install/machine.js';
 import { until, type WholeCluster } from '../cluster/cluster.js';
 import { breakCableDuring, CABLE_NETWORK, cableAddressOf, plugCableIn, removeCable } from '../cluster/direct-cable.js';
@@ -49,6 +49,7 @@ async function replicateOver(experiment: Experiment, network: string): Promise<v
     await cluster.cli(`ha enable --replication-network ${network} --accept-warnings --skip-drill --wait`);
   });
   expectNoFailedRequest('The change of the replication network', impact);
+  expectEqual(impact.upload.failures, [], 'the failed uploads');
   for (const server of cluster.servers) {
     const losses = await server.run(`journalctl --dmesg --since ${since} | sed -n '/NFS: .* lost .* locks/p'`);
     expect(losses === '', `${server.name} has lost locks: ${losses}`);

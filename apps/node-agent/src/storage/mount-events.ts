@@ -1,6 +1,6 @@
 import { messageOf } from '#libs/errors';
 import type { MountPort } from '#libs/host';
-import type { MountStep } from '#libs/storage';
+import { type MountStep, stagedAt } from '#libs/storage';
 import type { Log } from '../shared/log.js';
 
 /** A feature whose processes keep a store's mount in use. */
@@ -31,8 +31,11 @@ export class MountEvents {
 
   async apply(step: MountStep, willReturn: boolean): Promise<void> {
     const { kind, store } = step;
-    if (kind === 'unmount') await this.notify(store, (listener) => listener.beforeUnmount?.(store, willReturn));
-    else this.unannounced.add(store);
+    // No program uses a staged mount.
+    if (step.target === stagedAt(store)) return this.mounts.apply(step);
+    if (kind === 'unmount' || kind === 'swap')
+      await this.notify(store, (listener) => listener.beforeUnmount?.(store, willReturn));
+    if (kind !== 'unmount') this.unannounced.add(store);
     await this.mounts.apply(step);
     if (kind !== 'unmount') await this.announce(store);
   }

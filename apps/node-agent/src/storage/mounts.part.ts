@@ -116,7 +116,7 @@ export class MountsPart implements MachinePart {
     for (const { kind, store } of steps) {
       if (kind === 'mount-nfs') troubles.set(store, { store, message, isPending: false });
     }
-    return steps.filter(({ kind }) => kind !== 'mount-nfs');
+    return steps.filter(({ kind }) => kind !== 'mount-nfs' && kind !== 'swap');
   }
 
   private async applyTo(
@@ -136,7 +136,9 @@ export class MountsPart implements MachinePart {
         const message = await this.nfsServers.mount(wanted, step.source, (server) =>
           events.apply({ ...step, source: { ...step.source, servers: [server] } }, true),
         );
-        if (message !== null) troubles.set(store, { store, message, isPending: false });
+        if (message === null) continue;
+        troubles.set(store, { store, message, isPending: false });
+        return;
       }
     } catch (error) {
       // Keep retrying, because the server may still be starting, as it is for a new store.

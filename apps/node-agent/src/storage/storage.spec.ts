@@ -149,6 +149,26 @@ describe(composeStorage.name, () => {
     expect(afterMount).toHaveBeenCalledExactlyOnceWith('s1');
   });
 
+  it('keeps the mount of a store that gets a replica until the new server offers the right file system', async () => {
+    host.mounts.servers.add('10.0.0.5').add('10.0.0.200');
+    await reconcile(documentWith([], [remote]));
+    const listener = { beforeUnmount: vi.fn(() => Promise.resolve()), afterMount: vi.fn(() => Promise.resolve()) };
+    storage.addMountListener(listener);
+    const source = { ...remote.source, servers: ['10.0.0.200'], formerServers: ['10.0.0.5'], version: '4.1' };
+    const replicated = documentWith([], [{ ...remote, source } as MountedStore]);
+
+    host.mounts.fsids.set('10.0.0.200', '7');
+    expect(failuresOf(await reconcile(replicated))).toEqual([expect.stringContaining('another file system')]);
+    expect(host.mounts.mounts).toMatchObject([{ target: usedAt('s2'), source: '10.0.0.5:/s2' }]);
+    expect(listener.beforeUnmount).not.toHaveBeenCalled();
+
+    host.mounts.fsids.set('10.0.0.200', '102');
+    clock.pass(5000);
+    expect(failuresOf(await reconcile(replicated))).toEqual([]);
+    expect(host.mounts.mounts).toMatchObject([{ target: usedAt('s2'), source: '10.0.0.200:/s2' }]);
+    expect([listener.beforeUnmount.mock.calls, listener.afterMount.mock.calls]).toEqual([[['s2', true]], [['s2']]]);
+  });
+
   it('undoes mounts and exports when it leaves, also after a restart, and keeps the data', async () => {
     await reconcile(documentWith([kept], [own]));
     await compose();

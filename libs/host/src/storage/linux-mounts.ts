@@ -25,6 +25,7 @@ import { preventDirectoryDelegations } from './delegations.js';
 import { NfsTransports } from './nfs-transports.js';
 import { resetStalledConnections } from './stalled-connections.js';
 import type { MountAnswer, MountPort, DiskSpace } from './storage-ports.js';
+import { swapMountCommand } from './swap-mount.js';
 import { errorOutputOf } from '../command/command-failed.js';
 
 const MASKED_RPCBIND = '/etc/systemd/system/rpcbind.socket';
@@ -89,6 +90,9 @@ export class LinuxMounts implements MountPort {
         await this.mountFromAny(step.source, step.target);
         // The mount has loaded the module. A container cannot change its parameters, but can use the mount.
         await preventDirectoryDelegations().catch(() => undefined);
+        return;
+      case 'swap':
+        await this.swap(step.from, step.target);
         return;
       case 'unmount':
         await this.unmount(step.target, step.isLazy);
@@ -173,6 +177,15 @@ export class LinuxMounts implements MountPort {
       }
     }
     throw new DomainError('command-failed', `${failures.join('; ')}.`);
+  }
+
+  private async swap(from: string, target: string): Promise<void> {
+    const staged = mountAt(await readMounts(), from);
+    await this.runner.run(swapMountCommand(from, target)).catch(async (error: unknown) => {
+      // The script can time out after its work, while the kernel waits for the old server.
+      if (mountAt(await readMounts(), target)?.device !== staged?.device) throw error;
+    });
+    this.lost.delete(target);
   }
 
   private async unmount(target: string, isLazy: boolean): Promise<void> {

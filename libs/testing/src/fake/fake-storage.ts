@@ -61,6 +61,10 @@ export class FakeMounts implements MountPort {
         this.mounts.push({ ...from, target: step.target });
         return Promise.resolve();
       }
+      case 'swap':
+        this.unmount(step.target);
+        this.mounts = this.mounts.map((one) => (one.target === step.from ? { ...one, target: step.target } : one));
+        return Promise.resolve();
       case 'mount-nfs': {
         const { servers, path, version } = step.source;
         const server = servers.find((one) => this.servers.has(one));
