@@ -13,6 +13,10 @@ const nfs = (name: string, ...servers: string[]): MountedStore => ({
   name,
   source: { kind: 'nfs', servers, path: `/${name}`, version: '4.2', fsid: null },
 });
+const withFormerServer = (version: '4.1' | '4.2'): MountedStore => ({
+  ...nfs('s1'),
+  source: { kind: 'nfs', servers: ['10.88.0.200'], formerServers: ['10.88.0.6'], path: '/s1', version, fsid: null },
+});
 const own: MountedStore = { id: '01K0C0NTRACT0F8T0RAGE00001', name: 'own', source: { kind: 'own' } };
 const plan = (aim: Partial<MountsAim>, table = TABLE) => {
   const { steps, refusals } = planMounts(
@@ -45,15 +49,18 @@ describe(planMounts.name, () => {
     ]);
   });
 
-  it('mounts a store that has moved before it gives up the old mount, unless that one is broken', () => {
-    const store = nfs('s1', '10.88.0.200');
-    const source = { ...store.source, version: '4.1', formerServers: ['10.88.0.5'] } as MountedStore['source'];
-    const desired = [{ ...store, source }, own];
-    expect(plan({ desired })).toEqual([
+  it('mounts a store that has gained a replica before it gives up the old mount, also if that one hangs', () => {
+    const desired = [withFormerServer('4.1'), own];
+    const steps = [
       'mount 10.88.0.200:/s1 /srv/stores/.next-s1',
       'replace the mount at /srv/stores/s1 with /srv/stores/.next-s1',
-    ]);
-    expect(plan({ desired, broken: { s1: 'it hangs' } })).toEqual([
+    ];
+    expect(plan({ desired })).toEqual(steps);
+    expect(plan({ desired, broken: { s1: 'it hangs' } })).toEqual(steps);
+  });
+
+  it('unmounts first if only the address of the server has changed', () => {
+    expect(plan({ desired: [withFormerServer('4.2'), own] })).toEqual([
       'umount -l /srv/stores/s1',
       'mount 10.88.0.200:/s1 /srv/stores/s1',
     ]);

@@ -70,9 +70,8 @@ export function planMounts({ desired, managed, broken }: MountsAim, mounts: read
         continue;
       }
       const reason = broken[name] ?? `${present.source} is mounted there`;
-      // A store that has only moved stays in use. Programs would take the empty mount point for missing files.
-      const hasMoved = source.kind === 'nfs' && source.formerServers !== undefined && isNfs(present);
-      if (hasMoved && broken[name] === undefined) {
+      // Between an unmount and a mount, programs would see an empty directory.
+      if (source.kind === 'nfs' && hasChangedReplica(source, present)) {
         const from = stagedAt(name);
         steps.push(
           { kind: 'mount-nfs', ...base, target: from, source, reason },
@@ -100,12 +99,20 @@ export const serverOf = (source: string): string => source.replace(/:\/.*$/, '')
 
 const isNfs = ({ type }: Mount): boolean => /^nfs4?$/.test(type);
 
+/**
+ * Whether the store has gained or lost its replica since it was mounted. Only then can the old and the new mount exist
+ * side by side: with the same NFS version, the kernel would give the new mount the old connection.
+ */
+const hasChangedReplica = (source: NfsSource, mount: Mount): boolean =>
+  source.formerServers !== undefined && isNfs(mount) && !hasVersionOf(source, mount);
+
+const hasVersionOf = ({ version }: NfsSource, { options }: Mount): boolean => options.includes(`vers=${version}`);
+
 function isMountOf(source: MountedStore['source'], mount: Mount, kept: Mount | undefined): boolean {
   if (source.kind === 'own') return mount.device === kept?.device;
-  const isVersion = mount.options.some((option) => option === `vers=${source.version}`);
   // While a file of an earlier mount is open, the kernel lists a new mount under the earlier server's name.
   const servers = [...source.servers, ...(source.formerServers ?? [])];
-  return isVersion && servers.some((server) => nfsSource(server, source.path) === mount.source);
+  return hasVersionOf(source, mount) && servers.some((server) => nfsSource(server, source.path) === mount.source);
 }
 
 /**

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { DocumentSections } from '#libs/contracts';
 import type { Host } from '#libs/host';
-import { mountAt, usedAt } from '#libs/storage';
+import { mountAt, stagedAt, usedAt } from '#libs/storage';
 import type { MountEvents } from './mount-events.js';
 
 const SITES_MS = 20_000;
@@ -19,15 +19,18 @@ export async function unmountOwnExport(
 ): Promise<void> {
   for (const { id, name, source } of mounts) {
     if (source.kind !== 'nfs' || !stores.some((store) => store.id === id)) continue;
-    const target = usedAt(name);
-    if (mountAt(await host.mounts.list(), target) === undefined) continue;
+    const [table, target] = [await host.mounts.list(), usedAt(name)];
+    const unmount = (path: string): Promise<void> =>
+      events.apply({ kind: 'unmount', store: name, target: path, isLazy: true, reason: 'this node shuts down' }, false);
+    if (mountAt(table, stagedAt(name)) !== undefined) await unmount(stagedAt(name));
+    if (mountAt(table, target) === undefined) continue;
     await Promise.race([stopSites().catch(() => undefined), sleep(SITES_MS, undefined, { ref: false })]);
     // A process that waits for NFS may survive its timeout.
     const flush = host.commands.run({ program: 'sync', args: ['-f', target], timeoutMs: FLUSH_MS });
     try {
       await Promise.race([flush, sleep(FLUSH_MS, undefined, { ref: false })]);
     } finally {
-      await events.apply({ kind: 'unmount', store: name, target, isLazy: true, reason: 'this node shuts down' }, false);
+      await unmount(target);
     }
   }
 }

@@ -1,6 +1,8 @@
 import { embedFile } from '../files/embed-file.js';
 import {
+  type Architecture,
   ARCHITECTURES,
+  isKnownArchitecture,
   type CallNumbers,
   HIDDEN_CALLS,
   LAST_KNOWN_CALL,
@@ -8,7 +10,6 @@ import {
   REFUSED_CALLS,
 } from './system-call-numbers.js';
 
-type Architecture = keyof typeof ARCHITECTURES;
 /** An instruction of classic BPF. A jump names the label that it goes to if its test holds. A string is a label. */
 type Line = string | { readonly code: number; readonly value: number; readonly label?: string };
 
@@ -101,10 +102,8 @@ function compileFilter(architecture: Architecture): Buffer {
   ]);
 }
 
-const isKnown = (architecture: string): architecture is Architecture => architecture in ARCHITECTURES;
-
 function renderFilterPrefix(architecture: string): string[] {
-  if (!isKnown(architecture)) return [];
+  if (!isKnownArchitecture(architecture)) return [];
   const seccomp = OTHER_CALLS.seccomp[ARCHITECTURES[architecture].column];
   const script = LOAD_FILTER_SCRIPT.replaceAll(/^#.*/gm, '').replaceAll(/\s+/g, ' ').trim();
   const loader = ['/usr/bin/perl', '-e', script, String(seccomp), compileFilter(architecture).toString('hex')];

@@ -4,6 +4,10 @@ export const ARCHITECTURES = {
   arm64: { audit: 0xc0_00_00_b7, column: 1 },
 } as const;
 
+export type Architecture = keyof typeof ARCHITECTURES;
+
+export const isKnownArchitecture = (name: string): name is Architecture => name in ARCHITECTURES;
+
 /** The number of a system call on x86-64 and on arm64, which lacks some calls. */
 export type CallNumbers = readonly [x64: number, arm64: number | null];
 

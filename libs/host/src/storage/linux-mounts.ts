@@ -180,10 +180,11 @@ export class LinuxMounts implements MountPort {
   }
 
   private async swap(from: string, target: string): Promise<void> {
-    const staged = mountAt(await readMounts(), from);
-    await this.runner.run(swapMountCommand(from, target)).catch(async (error: unknown) => {
-      // The script can time out after its work, while the kernel waits for the old server.
-      if (mountAt(await readMounts(), target)?.device !== staged?.device) throw error;
+    await this.runner.run(swapMountCommand(from, target)).catch((cause: unknown) => {
+      // A timeout comes after the swap, while the kernel waits for the old server.
+      if (cause instanceof DomainError && cause.code === 'command-timeout') return;
+      const message = `The mount at ${target} could not be replaced: ${errorOutputOf(cause)}.`;
+      throw new DomainError('command-failed', message, { cause });
     });
     this.lost.delete(target);
   }
