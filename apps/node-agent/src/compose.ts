@@ -76,7 +76,7 @@ async function composeFeatures(context: FeatureContext, queue: QueueConnection) 
   const storage = storageFeature(context, { backups: () => backups.exports.storeBackups });
   const databases = databasesFeature(context, { backups: () => backups.exports.databaseBackups });
   const backups = backupsFeature(context, storage.exports, databases.exports);
-  const mail = mailFeature(context, storage.exports.states, {
+  const mail = mailFeature(context, storage.exports, {
     isRoleAddress: (address): boolean => redundancy.exports.gate.isGuarded(address),
   });
   const sites = await sitesFeature(context, storage.exports);

@@ -4,7 +4,7 @@ import { listMailNeeds } from '#libs/mail';
 import { mailDirectoryOf, WEB_RUN_DIRECTORY } from '#libs/sites';
 import type { FeatureContext } from '../context.js';
 import type { Feature } from '../feature.js';
-import type { StoreStates } from '../storage/store-states.js';
+import type { Storage } from '../storage/compose-storage.js';
 import { mailCommands } from './mail-commands.js';
 import { watchMailPorts } from './mail-ports.js';
 import { MailPart, type MailPartOptions } from './mail.part.js';
@@ -20,13 +20,13 @@ const PLACES = {
 /** The mail service: Postfix, Dovecot and Rspamd. */
 export function mailFeature(
   context: FeatureContext,
-  stores: StoreStates,
+  storage: Pick<Storage, 'states' | 'addMountListener'>,
   { isRoleAddress }: Pick<MailPartOptions, 'isRoleAddress'>,
 ) {
   const { host, directory, bootId, clock, log, random } = context;
   const options = {
     state: directory.pathOf('mail'),
-    stores,
+    stores: storage.states,
     directory,
     network: host.network,
     device: context.device,
@@ -45,6 +45,7 @@ export function mailFeature(
     findPortConflict: watchMailPorts(Object.values(MAIL_PORTS), host.sites, clock),
   };
   const part = new MailPart(options);
+  storage.addMountListener({ afterMount: (store) => part.endSessionsOn(store) });
   return {
     load: () => part.load(),
     shutdown: { stopServers: [{ name: 'stop the mail servers', run: () => part.single.stop().then(() => undefined) }] },

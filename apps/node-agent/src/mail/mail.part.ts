@@ -122,6 +122,16 @@ export class MailPart implements MachinePart {
     return this.requirePlan();
   }
 
+  /**
+   * Call this after a store was mounted again. A process of Dovecot that has used the old mount takes the same files on
+   * the new one for others. It then waits for its own lock, and blocks the mailbox for all clients.
+   */
+  endSessionsOn(store: string): Promise<void> {
+    return this.servers.endSessionsOf(
+      new Set(this.served.filter((site) => site.store === store).map(({ uid }) => uid)),
+    );
+  }
+
   /** Also finds a site that has no mail domain yet, or none any more. */
   findSite(siteId: string): MailSite | undefined {
     const site = this.served.find(({ id }) => id === siteId);

@@ -227,7 +227,16 @@ describe.runIf(process.getuid?.() === 0)('mailboxes, as mail clients use them', 
     expect(log.split('\n').filter((line) => /Error|Fatal|Panic|limit/.test(line))).toEqual([]);
   });
 
-  // These come last, because Dovecot logs the processes that a suspension ends.
+  // These come last, because Dovecot logs the processes that a new mount or a suspension ends.
+  it('ends the sessions on a store that was mounted again, and no others', async () => {
+    const kept = await openSession('boss');
+    await rig.mail.part.endSessionsOn('other');
+    expect(await kept()).toContain('a OK [READ-WRITE]');
+    const ended = await openSession('boss');
+    await rig.mail.part.endSessionsOn('main');
+    expect(await ended()).not.toContain('a OK [READ-WRITE]');
+  });
+
   it.each([
     ['is suspended', { state: 'suspended' }],
     ['may send no mail', { limits: { mailsPerHour: 0 } }],
