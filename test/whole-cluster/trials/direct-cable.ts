@@ -1,5 +1,6 @@
 /** The trials with a cable between the two servers, which `docs/two-servers.md` describes. */
 import type { Schemas } from '#libs/api-client';
+import { messageOf } from '#libs/errors';
 import { DRBD } from '#libs/storage';
 import { expect, expectEqual, waitUnless } from '../../../lab/src/checks/expect.js';
 import type { Machine } from '../../../lab/src/install/machine.js';
@@ -76,33 +77,44 @@ async function failMainNetworkOf(experiment: Experiment, role: string): Promise<
   );
 }
 
+/** Runs all steps even if one fails, because a cable that stayed would change the later trials. */
+async function withCable(experiment: Experiment, steps: readonly (() => Promise<unknown>)[]): Promise<void> {
+  const failures: string[] = [];
+  await plugCableIn(experiment.cluster.servers);
+  for (const step of steps) {
+    await step().catch(async (error: unknown) => {
+      failures.push(messageOf(error));
+      experiment.say(`    failed: ${messageOf(error)}`);
+      await experiment.untilRecovered();
+    });
+  }
+  await removeCable(experiment.cluster.servers);
+  expect(failures.length === 0, failures.join('\n'));
+}
+
 export const secondNetwork: Trial = {
   name: 'second-network',
   about: 'a second network carries no replication, and the main network of the server with the store fails',
-  async run(experiment) {
-    const { cluster } = experiment;
-    await plugCableIn(cluster.servers);
-    await untilCableIsHeard(cluster);
-    await failMainNetworkOf(experiment, STORE_ROLE);
-    await removeCable(cluster.servers);
-  },
+  run: (experiment) =>
+    withCable(experiment, [
+      () => untilCableIsHeard(experiment.cluster),
+      () => failMainNetworkOf(experiment, STORE_ROLE),
+    ]),
 };
 
 export const directCable: Trial = {
   name: 'direct-cable',
   about: 'the store replicates over a cable between the servers, and survives the failure of either network',
-  async run(experiment) {
+  run(experiment) {
     const { cluster } = experiment;
-    await plugCableIn(cluster.servers);
-    await replicateOver(experiment, CABLE_NETWORK);
-    for (const server of cluster.servers) await expectReplicationFrom(server, cableAddressOf(server));
-
-    await breakCable(experiment);
-    await failMainNetworkOf(experiment, STORE_ROLE);
-    await cutPowerUntilServed(experiment, await cluster.findHolder(STORE_ROLE));
-
-    await replicateOver(experiment, 'none');
-    for (const server of cluster.servers) await expectReplicationFrom(server, server.address);
-    await removeCable(cluster.servers);
+    return withCable(experiment, [
+      () => replicateOver(experiment, CABLE_NETWORK),
+      () => Promise.all(cluster.servers.map((server) => expectReplicationFrom(server, cableAddressOf(server)))),
+      () => breakCable(experiment),
+      () => failMainNetworkOf(experiment, STORE_ROLE),
+      async () => cutPowerUntilServed(experiment, await cluster.findHolder(STORE_ROLE)),
+      () => replicateOver(experiment, 'none'),
+      () => Promise.all(cluster.servers.map((server) => expectReplicationFrom(server, server.address))),
+    ]);
   },
 };
