@@ -59,7 +59,9 @@ export class MountsPart implements MachinePart {
   }
 
   async reconcile(document: MachineState | null): Promise<PartResult> {
-    const desired = await Promise.all((document?.sections?.mounts ?? []).map((store) => this.moving.resolve(store)));
+    const resolve = (store: MountedStore): Promise<MountedStore> =>
+      this.moving.resolve(store, this.options.seen.find(store.name)?.state === 'hung');
+    const desired = await Promise.all((document?.sections?.mounts ?? []).map(resolve));
     const wanted = desired.map(({ name }) => name);
     this.options.seen.keep(wanted);
     if (desired.length === 0 && this.managed.length === 0) return NOTHING;
