@@ -2,7 +2,7 @@
 import type { Schemas } from '#libs/api-client';
 import { messageOf } from '#libs/errors';
 import { DRBD } from '#libs/storage';
-import { expect, expectEqual, waitUnless } from '../../../lab/src/checks/expect.js';
+import { expect, expectEqual, sleep, waitUnless } from '../../../lab/src/checks/expect.js';
 import type { Machine } from '../../../lab/src/install/machine.js';
 import { until, type WholeCluster } from '../cluster/cluster.js';
 import { breakCableDuring, CABLE_NETWORK, cableAddressOf, plugCableIn, removeCable } from '../cluster/direct-cable.js';
@@ -12,6 +12,8 @@ import { expectNoFailedRequest, handOver } from './planned.js';
 import { cutPowerUntilServed } from './power.js';
 
 const STORE_ROLE = 'store-main';
+/** The check of `health` would take two pauses that are closer together for one outage, which `health` has missed. */
+const BETWEEN_PAUSES_MS = 30_000;
 
 const untilReplicaIs = ({ api }: WholeCluster, wanted: string): Promise<void> =>
   until(`the replica to be ${wanted}`, async () => {
@@ -47,6 +49,8 @@ async function replicateOver(experiment: Experiment, network: string): Promise<v
   const impact = await experiment.observe(`The replication network becomes ${network}`, async () => {
     await cluster.cli(`stores unreplicate main ${WAIT}`);
     await untilReplicaIs(cluster, 'removed');
+    await experiment.untilServed();
+    await sleep(BETWEEN_PAUSES_MS);
     await cluster.cli(`ha enable --replication-network ${network} --accept-warnings --skip-drill --wait`);
   });
   expectNoFailedRequest('The change of the replication network', impact);
