@@ -12,6 +12,9 @@ it('stays degraded between slow changes, also if quick ones come in between', as
     await changes.track(() => vi.advanceTimersByTimeAsync(ms));
     counts.push(countProblems());
   }
-  vi.advanceTimersByTime(10_000);
-  expect([...counts, countProblems()]).toEqual([0, 0, 0, 1, 1, 0]);
+  expect(counts).toEqual([0, 0, 0, 1, 1]);
+  vi.advanceTimersByTime(27_000);
+  expect(countProblems()).toBe(1);
+  vi.advanceTimersByTime(1000);
+  expect(countProblems()).toBe(0);
 });

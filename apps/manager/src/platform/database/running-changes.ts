@@ -1,8 +1,11 @@
 import { Injectable } from '@nestjs/common';
 
 export const SLOW_CHANGE_MS = 5000;
-/** The manager is overloaded after this many slow changes within a period, until none has ended for `calmMs`. */
-const OVERLOAD = { count: 3, periodMs: 60_000, calmMs: 10_000 };
+/**
+ * The manager is overloaded after `count` slow changes within the period. That ends once no further change was slow for
+ * `calmFactor` times the duration of the last one, because a short break says little after a very slow change.
+ */
+const OVERLOAD = { count: 3, periodMs: 60_000, calmFactor: 2 };
 
 /**
  * Measures how long changes take, so that the cluster's health can report a stall or an overload.
@@ -14,6 +17,7 @@ export class RunningChanges {
   private readonly running = new Set<{ readonly sinceMs: number }>();
   /** When the last few slow changes ended, newest first. */
   private slowEndsMs: number[] = [];
+  private calmAtMs = 0;
 
   async track<T>(work: () => Promise<T>): Promise<T> {
     const entry = { sinceMs: performance.now() };
@@ -23,15 +27,18 @@ export class RunningChanges {
     } finally {
       this.running.delete(entry);
       const nowMs = performance.now();
-      if (nowMs - entry.sinceMs > SLOW_CHANGE_MS)
+      const tookMs = nowMs - entry.sinceMs;
+      if (tookMs > SLOW_CHANGE_MS) {
         this.slowEndsMs = [nowMs, ...this.slowEndsMs].slice(0, OVERLOAD.count);
+        this.calmAtMs = nowMs + OVERLOAD.calmFactor * tookMs;
+      }
     }
   }
 
   /** Quick changes in between do not count, because small changes stay quick on an overloaded manager. */
   isOverloaded(): boolean {
-    const ageMs = (index: number): number => performance.now() - (this.slowEndsMs[index] ?? -Infinity);
-    return ageMs(0) < OVERLOAD.calmMs && ageMs(OVERLOAD.count - 1) < OVERLOAD.periodMs;
+    const [nowMs, oldestEndMs = -Infinity] = [performance.now(), this.slowEndsMs[OVERLOAD.count - 1]];
+    return nowMs < this.calmAtMs && nowMs - oldestEndMs < OVERLOAD.periodMs;
   }
 
   /** Returns 0 if no change is running. */
