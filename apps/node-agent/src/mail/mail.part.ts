@@ -123,8 +123,8 @@ export class MailPart implements MachinePart {
   }
 
   /**
-   * Call this after a store was mounted again. A process of Dovecot that has used the old mount takes the same files on
-   * the new one for others. It then waits for its own lock, and blocks the mailbox for all clients.
+   * Call this after a store was mounted again. Dovecot recognises a file by its device number, which changes with the
+   * mount. A process that has used the old mount can then wait for its own lock, and block the mailbox for all clients.
    */
   endSessionsOn(store: string): Promise<void> {
     return this.servers.endSessionsOf(
