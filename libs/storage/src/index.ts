@@ -28,7 +28,7 @@ export {
   type NfsServerIdentity,
   type ObservedStoreServer,
 } from './store-server.js';
-export { asWeName, isReadOnly, mountAt, parseMounts, type Mount } from './mount-table.js';
+export { asWeName, isNfs, isReadOnly, mountAt, parseMounts, type Mount } from './mount-table.js';
 export { COPYING_PROGRAMS, KEEPING_PROGRAMS, missingPackagesText, USING_PROGRAMS } from './packages.js';
 export {
   ARCHIVE,

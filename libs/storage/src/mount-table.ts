@@ -39,6 +39,8 @@ export const asWeName = (mounts: readonly Mount[], folders: ReadonlyMap<string, 
 export const mountAt = (mounts: readonly Mount[], target: string): Mount | undefined =>
   mounts.findLast((mount) => mount.target === target);
 
+export const isNfs = (mount: Mount | undefined): boolean => /^nfs4?$/.test(mount?.type ?? '');
+
 /** After an error, newer kernels still list ext4 as `rw`, and add one of the other two options. */
 const READ_ONLY_OPTIONS = new Set(['ro', 'emergency_ro', 'shutdown']);
 

@@ -1,5 +1,5 @@
 import type { MountedStore } from '#libs/contracts';
-import { mountAt, type Mount } from './mount-table.js';
+import { isNfs, mountAt, type Mount } from './mount-table.js';
 import { keptAt, stagedAt, usedAt } from './places.js';
 
 type NfsSource = Extract<MountedStore['source'], { kind: 'nfs' }>;
@@ -97,8 +97,6 @@ export const nfsSource = (server: string, path: string): string =>
 /** The server's address in the source of an NFS mount. */
 export const serverOf = (source: string): string => source.replace(/:\/.*$/, '').replace(/^\[(.*)\]$/, '$1');
 
-const isNfs = ({ type }: Mount): boolean => /^nfs4?$/.test(type);
-
 /**
  * Whether the store has gained or lost its replica since it was mounted. Only then can the old and the new mount exist
  * side by side: with the same NFS version, the kernel would give the new mount the old connection.
@@ -137,8 +135,9 @@ export const cachesAttributesLong = (mount: Mount): boolean =>
  * Returns the mount(8) arguments for a second mount on top of an NFS mount, which bypasses this node's cache of it.
  * Returns null for a local disk, which needs none.
  */
-export function freshMount({ type, source, target, options }: Mount): string[] | null {
-  if (!type.startsWith('nfs')) return null;
+export function freshMount(mount: Mount): string[] | null {
+  if (!isNfs(mount)) return null;
+  const { type, source, target, options } = mount;
   const version = options.find((option) => option.startsWith('vers='))?.slice('vers='.length) ?? '4.2';
   return ['-t', type, '-o', `vers=${version},hard,noatime,nosuid,nodev,nosharecache,retry=0`, source, target];
 }

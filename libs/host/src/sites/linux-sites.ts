@@ -3,7 +3,7 @@ import { chmod, chown, lstat, mkdir, readdir, rename, rm, symlink, writeFile } f
 import { dirname, join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { messageOf } from '#libs/errors';
-import { cachesAttributesLong, mountAt } from '#libs/storage';
+import { cachesAttributesLong, isNfs, mountAt } from '#libs/storage';
 import { errorOutputOf } from '../command/command-failed.js';
 import type { CommandRunner } from '../command/command-runner.js';
 import { atOnce } from '../files/at-once.js';
@@ -300,8 +300,7 @@ export class LinuxSites implements SitePort {
   }
 }
 
-const isByNfs = async (store: string): Promise<boolean> =>
-  mountAt(await readMounts(), store)?.type.startsWith('nfs') === true;
+const isByNfs = async (store: string): Promise<boolean> => isNfs(mountAt(await readMounts(), store));
 
 /**
  * Reads synchronously, because the kernel answers from memory, and five trips through the thread pool per process would
