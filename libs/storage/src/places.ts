@@ -12,7 +12,7 @@ export const RECOVERED = '.recovered';
 
 export const keptAt = (store: string): string => `${EXPORT_ROOT}/${store}`;
 export const usedAt = (store: string): string => `${USE_ROOT}/${store}`;
-/** Where a store's next mount waits until it replaces the present one. No store has a dot in its name. */
+/** The temporary path of a new mount that is about to replace the one at `usedAt`. The dot keeps it apart from stores. */
 export const stagedAt = (store: string): string => `${USE_ROOT}/.next-${store}`;
 /** The path under which NFS clients mount a store that the cluster hosts. */
 export const exportPath = (store: string): string => `/${store}`;

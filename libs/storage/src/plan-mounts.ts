@@ -8,7 +8,7 @@ type NfsSource = Extract<MountedStore['source'], { kind: 'nfs' }>;
 export type MountStep = { readonly store: string; readonly target: string; readonly reason: string } & (
   | { readonly kind: 'mount-nfs'; readonly source: NfsSource }
   | { readonly kind: 'bind'; readonly from: string }
-  /** Moves the mount at `from` to the target, and unmounts the one that is there lazily. */
+  /** Replaces the mount at `target` with the one at `from`. Files that are open on the old mount stay usable. */
   | { readonly kind: 'swap'; readonly from: string }
   /** `isLazy` unmounts immediately, even with open files. Otherwise a lazy unmount is only the fallback. */
   | { readonly kind: 'unmount'; readonly isLazy: boolean }

@@ -12,7 +12,7 @@ import { expectNoFailedRequest, handOver } from './planned.js';
 import { cutPowerUntilServed } from './power.js';
 
 const STORE_ROLE = 'store-main';
-/** The check of `health` would take two pauses that are closer together for one outage, which `health` has missed. */
+/** With less time between the two conversions, `findWrongHealth` sees one long outage in which `health` said up. */
 const BETWEEN_PAUSES_MS = 30_000;
 
 const untilReplicaIs = ({ api }: WholeCluster, wanted: string): Promise<void> =>

@@ -31,7 +31,7 @@ export class MountEvents {
 
   async apply(step: MountStep, willReturn: boolean): Promise<void> {
     const { kind, store } = step;
-    // No program uses a staged mount.
+    // No program uses a mount at its temporary path, so the listeners are notified only of the swap.
     if (step.target === stagedAt(store)) return this.mounts.apply(step);
     if (kind === 'unmount' || kind === 'swap')
       await this.notify(store, (listener) => listener.beforeUnmount?.(store, willReturn));

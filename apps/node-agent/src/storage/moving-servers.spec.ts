@@ -12,7 +12,7 @@ const storeAt = (servers: string[], version: '4.1' | '4.2'): MountedStore => ({
 const WITH_REPLICA = storeAt([FLOATING], '4.1');
 const WITHOUT_REPLICA = storeAt([HOLDER, HOLDER_ELSEWHERE], '4.2');
 
-/** A node that has mounted the store from `server`, and reaches only `reached`. */
+/** Creates a node whose store is mounted from `server`. Only the address `reached` accepts its connections. */
 function createNode(server: string, reached?: string) {
   const options = [server === FLOATING ? 'vers=4.1' : 'vers=4.2'];
   const mount = { target: usedAt('main'), device: '0:50', type: 'nfs4', source: `${server}:/main`, options };

@@ -23,12 +23,13 @@ export class MovingServers {
     if (mount === undefined || version === undefined) return store;
     const [present, [nearest = '']] = [serverOf(mount.source), source.servers];
     if (version === source.version) {
-      // The store may have got a new replica after the redirect below, but before it was mounted again.
+      // If a replica is removed and added again before this node has remounted, the connection is left redirected to the
+      // holder's own address. No NFS server listens there any more, so it has to return to the floating address.
       if (isHung && version === REPLICATED) await this.redirect(source.formerServers, nearest, 1);
       return store;
     }
     const hasLostReplica = version === REPLICATED;
-    // The kernel rarely accepts a redirect while it tries to reconnect, so this must precede the end of the old server.
+    // Redirect before the floating address disappears. Once the kernel is trying to reconnect, it rarely allows that.
     if (hasLostReplica) await this.redirect([present], nearest, 1);
     for (const server of source.servers) {
       if (!(await this.mounts.reaches(server))) continue;

@@ -31,7 +31,7 @@ export async function moveClientRecords(from: string, to: string, { replaces }: 
   const [source, target] = [`${from}/${DATABASE}`, `${to}/${DATABASE}`];
   if (!existsSync(source) || (!replaces && [target, `${target}.damaged`].some(existsSync))) return;
   await mkdir(to, { recursive: true, mode: 0o700 });
-  // SQLite would roll an unfinished transaction back into whichever database is beside its journal.
+  // SQLite applies any journal that it finds beside a database, so one from the old database would damage the new one.
   await rm(`${target}-journal`, { force: true });
   const suffixes = ['', '-journal'].filter((suffix) => existsSync(source + suffix));
   for (const suffix of suffixes) await writeWhole(target + suffix, await readFile(source + suffix), { mode: 0o600 });
