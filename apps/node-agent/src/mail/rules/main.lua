@@ -14,6 +14,7 @@ local signing = require 'directorate-signing'
 local submitted = require 'directorate-submitted'
 local watchdog = require 'directorate-watchdog'
 require 'directorate-feeds'
+require 'directorate-warm-up'
 
 local MARKING_ACTIONS = { ['add header'] = true, ['rewrite subject'] = true }
 local REFUSING_ACTIONS = { reject = true, ['soft reject'] = true }

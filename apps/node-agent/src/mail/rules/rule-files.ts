@@ -13,6 +13,7 @@ const MODULES = {
   signing: embedFile(import.meta.url, './signing.lua'),
   srs: embedFile(import.meta.url, './srs.lua'),
   submitted: embedFile(import.meta.url, './submitted.lua'),
+  'warm-up': embedFile(import.meta.url, './warm-up.lua'),
   watchdog: embedFile(import.meta.url, './watchdog.lua'),
 };
 
