@@ -6,7 +6,8 @@ import { FakeClock } from '../testing/fake-clock.js';
 import { MailHolder, type MailHolderParts } from './mail-holder.js';
 import type { EffectSink } from '../machine-state/pending-effects.js';
 
-const PLAN = { service: { address: '192.0.2.8', store: { name: 'main' }, hostName: 'mail.example' } } as MailPlan;
+const SERVICE = { address: '192.0.2.8', store: { name: 'main' }, hostName: 'mail.example' };
+const PLAN = { service: SERVICE, domains: [] } as unknown as MailPlan;
 
 /** A clock whose time of day can be set, as an admin or NTP does. */
 class SteppedClock extends FakeClock {
@@ -24,6 +25,7 @@ async function createHolder() {
   const reload = vi.fn(succeed);
   const isAnswering = vi.fn(() => Promise.resolve(true));
   const [attach, startWithoutQueue, stopServing] = [vi.fn(succeed), vi.fn(succeed), vi.fn(succeed)];
+  const [measureQueue, measureAll, change] = [vi.fn(succeed), vi.fn(succeed), vi.fn(succeed)];
   const clock = new SteppedClock();
   const holder = new MailHolder({
     servers: {
@@ -33,16 +35,28 @@ async function createHolder() {
       startWithoutQueue,
       stopServing,
       isRunning: succeed,
+      waitForAnswer: succeed,
       endStuckDeliveries: succeed,
       findTrouble: () => null,
     },
-    queue: { attach, measure: succeed, hasSpace: succeed, flushIfPostdated: succeed },
-    usage: { measureAll: succeed },
+    queue: { attach, change, measure: measureQueue, hasSpace: succeed, flushIfPostdated: succeed },
+    usage: { measureAll },
     places: { run },
     clock,
   } as unknown as MailHolderParts);
   await holder.serve(PLAN);
-  return { holder, clock, reload, isAnswering, attach, startWithoutQueue, stopServing };
+  return {
+    holder,
+    clock,
+    reload,
+    isAnswering,
+    attach,
+    startWithoutQueue,
+    stopServing,
+    change,
+    measureQueue,
+    measureAll,
+  };
 }
 
 describe(MailHolder.name, () => {
@@ -70,6 +84,20 @@ describe(MailHolder.name, () => {
     attach.mockReset();
     await holder.serve(PLAN);
     expect(attach).toHaveBeenCalledOnce();
+  });
+
+  it('delivers the waiting mail after a start, and only then measures the queue and the mailboxes', async () => {
+    const { holder, clock, change, measureQueue, measureAll } = await createHolder();
+    const countCalls = () => [change, measureQueue, measureAll].map(({ mock }) => mock.calls.length);
+    await holder.deactivate();
+    clock.pass(3_600_000);
+    vi.clearAllMocks();
+    await holder.activate(PLAN.service, { signal: new AbortController().signal });
+    await holder.serve(PLAN);
+    expect(countCalls()).toEqual([1, 0, 0]);
+    clock.pass(5000);
+    await holder.serve(PLAN);
+    expect(countCalls()).toEqual([1, 1, 1]);
   });
 
   it('reloads Dovecot once after the clock was set back', async () => {
