@@ -27,14 +27,14 @@ async function createHolder() {
   const [attach, startWithoutQueue, stopServing] = [vi.fn(succeed), vi.fn(succeed), vi.fn(succeed)];
   const [measureQueue, measureAll, change] = [vi.fn(succeed), vi.fn(succeed), vi.fn(succeed)];
   const clock = new SteppedClock();
-  const holder = new MailHolder({
+  const parts = {
     servers: {
       reload,
       isAnswering,
       serve: succeed,
       startWithoutQueue,
       stopServing,
-      isRunning: succeed,
+      isRunning: () => Promise.resolve(true),
       waitForAnswer: succeed,
       endStuckDeliveries: succeed,
       findTrouble: () => null,
@@ -43,20 +43,11 @@ async function createHolder() {
     usage: { measureAll },
     places: { run },
     clock,
-  } as unknown as MailHolderParts);
+  } as unknown as MailHolderParts;
+  const holder = new MailHolder(parts);
   await holder.serve(PLAN);
-  return {
-    holder,
-    clock,
-    reload,
-    isAnswering,
-    attach,
-    startWithoutQueue,
-    stopServing,
-    change,
-    measureQueue,
-    measureAll,
-  };
+  const countUpkeep = () => [change, measureQueue, measureAll].map(({ mock }) => mock.calls.length);
+  return { holder, parts, clock, reload, isAnswering, attach, startWithoutQueue, stopServing, countUpkeep };
 }
 
 describe(MailHolder.name, () => {
@@ -87,17 +78,25 @@ describe(MailHolder.name, () => {
   });
 
   it('delivers the waiting mail after a start, and only then measures the queue and the mailboxes', async () => {
-    const { holder, clock, change, measureQueue, measureAll } = await createHolder();
-    const countCalls = () => [change, measureQueue, measureAll].map(({ mock }) => mock.calls.length);
+    const { holder, clock, countUpkeep } = await createHolder();
     await holder.deactivate();
     clock.pass(3_600_000);
     vi.clearAllMocks();
     await holder.activate(PLAN.service, { signal: new AbortController().signal });
     await holder.serve(PLAN);
-    expect(countCalls()).toEqual([1, 0, 0]);
+    expect(countUpkeep()).toEqual([1, 0, 0]);
     clock.pass(5000);
     await holder.serve(PLAN);
-    expect(countCalls()).toEqual([1, 1, 1]);
+    expect(countUpkeep()).toEqual([1, 1, 1]);
+  });
+
+  it('measures at once if only the agent has restarted', async () => {
+    const { parts, countUpkeep } = await createHolder();
+    vi.clearAllMocks();
+    const restarted = new MailHolder(parts);
+    await restarted.activate(PLAN.service, { signal: new AbortController().signal });
+    await restarted.serve(PLAN);
+    expect(countUpkeep()).toEqual([1, 1, 1]);
   });
 
   it('reloads Dovecot once after the clock was set back', async () => {

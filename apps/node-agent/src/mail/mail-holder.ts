@@ -23,8 +23,8 @@ const FLUSH_AFTER_MS = [0, 30_000];
 const UNLOCK_AFTER_MS = [0, STALE_LOCK_MS + 60_000];
 /** A site can also be restored while the service runs. */
 const UNLOCK_MS = 3_600_000;
-/** After a start, the senders that have been waiting are served before the queue and the mailboxes are measured. */
-const MEASURE_AFTER_MS = 5000;
+/** After a start, the regular checks of the queue and the mailboxes wait, so that the waiting senders go first. */
+const CHECK_AFTER_MS = 5000;
 const COUNT_MS = 60_000;
 const MEASURE_MS = 15 * 60_000;
 /** Smaller steps cause no reload of Dovecot, because its wait is then as short as the reload. */
@@ -82,7 +82,8 @@ export class MailHolder {
     this.isActive = true;
     this.flushesAtMs = FLUSH_AFTER_MS.map((delayMs) => clock.monotonicMs() + delayMs);
     this.unlocksAtMs = UNLOCK_AFTER_MS.map((delayMs) => clock.monotonicMs() + delayMs);
-    this.countAtMs = this.measureAtMs = clock.monotonicMs() + MEASURE_AFTER_MS;
+    const hasStarted = Number.isFinite(this.startedAtMs);
+    this.countAtMs = this.measureAtMs = clock.monotonicMs() + (hasStarted ? CHECK_AFTER_MS : 0);
   }
 
   /** Returns why mail is not being served, or null. */
