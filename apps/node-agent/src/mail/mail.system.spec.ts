@@ -202,6 +202,12 @@ describe.runIf(process.getuid?.() === 0)('the mail service, with real servers', 
     expect([await rig.serve(), (await rig.reconcile())?.state]).toEqual([null, 'serving']);
   });
 
+  it("has prepared rspamd's parser before the first message", async () => {
+    const log = await readFile(mailPathsOf(rig.places).rspamdLog, 'utf8');
+    expect(log).toMatch(/loaded message; .*queue-id: <undef>/);
+    expect(log).not.toContain('warm-up.lua');
+  });
+
   it('delivers to a mailbox, which IMAP and POP3 show only with TLS', async () => {
     expect(await receive('Ada+Tag@Shop.Example', 'first', '-tls')).toMatch(ACCEPTED);
     await expectIn('ada@shop.example', 'first');
