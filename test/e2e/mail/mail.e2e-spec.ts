@@ -154,6 +154,19 @@ describe('the mail service', () => {
     expect(await readStatus(`/mail-services/${ids.service}`)).toMatchObject({ state: 'up', holder: 'node-1' });
   });
 
+  it('cannot be deleted while its queue has messages, or has not been counted', async () => {
+    const path = `/mail-services/${ids.service}`;
+    const report = async (queuedCount: number | null) => {
+      one.mailServer = { state: 'serving', detail: '', queuedCount };
+      await expect.poll(() => readStatus(path), PATIENT).toMatchObject({ queuedCount });
+    };
+    await report(3);
+    expect(faultOf(await admin.call('delete', path, ANY))).toContain('still in the mail queue: 3');
+    await report(null);
+    expect(faultOf(await admin.call('delete', path, ANY))).toContain('has not been counted yet');
+    await report(0);
+  });
+
   it('is named by the what-if of its nodes', async () => {
     for (const node of [one, two]) node.holderId = one.machine.id;
     await expect.poll(() => cli('redundancy what-if node-1'), PATIENT).toContain('mail-main');

@@ -151,10 +151,12 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
     return { certificatePem, keyPem: await this.services.encryptSecret(keyPem) };
   }
 
-  /** A service that is down has no count, so that it can be moved away from a store that is lost. */
+  /** A service that is down is not checked, so that it can be moved away from a store that is lost. */
   private async assertQueueIsEmpty(service: MailServiceEntity): Promise<void> {
-    const { queuedCount } = await this.conditions.judge(service);
-    if (queuedCount === null || queuedCount === 0) return;
+    const { holder, queuedCount } = await this.conditions.judge(service);
+    if (holder === null || queuedCount === 0) return;
+    if (queuedCount === null)
+      throw new DomainError('conflict', 'The mail queue has not been counted yet.', { hint: 'Try again in a minute.' });
     throw new DomainError('conflict', `Messages are still in the mail queue: ${queuedCount}.`, {
       hint: 'Wait until they are delivered, or discard them. They are counted once a minute.',
     });
