@@ -104,7 +104,8 @@ export class DnsPart implements MachinePart {
     const [failure] = await server.run();
     if (failure !== undefined) return { isServing: false, fault: failure.message };
     if (!isRunning) zones.noteStart(section);
-    if (await until(() => server.isAnswering(), isRunning ? 0 : START_SECONDS, clock)) {
+    const isReady = async (): Promise<boolean> => (await server.isAnswering()) && zones.canLoad();
+    if (await until(isReady, isRunning ? 0 : START_SECONDS, clock)) {
       await zones.load(section);
       return { isServing: true, fault: null };
     }

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { chmod, mkdtemp, readdir, rm, truncate, writeFile } from 'node:fs/promises';
+import { chmod, mkdtemp, readdir, rename, rm, truncate, writeFile } from 'node:fs/promises';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -190,6 +190,20 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
     await first.restartAgent();
     expect([(await first.reconcile()).nameServer?.failedZones, await first.findPid()]).toEqual([[], pid]);
     expect(await validate(first, 'shop.example')).toMatch(/^; fully validated/);
+  });
+
+  it('blame no zone while Knot answers queries, but has not opened its control socket yet', async () => {
+    const socket = join(second.directory, 'data/knot.sock');
+    const dns = dnsSection.parse({
+      zones: [zoneOf('shop.example', '@ A 192.0.2.8\nlate A 192.0.2.11')],
+      transfers: null,
+    });
+    await rename(socket, `${socket}.later`);
+    const early = (await second.apply({ sections: { dns } })).nameServer;
+    await rename(`${socket}.later`, socket);
+    expect(early).toMatchObject({ isServing: false, fault: null, failedZones: [] });
+    expect((await second.reconcile()).nameServer).toMatchObject({ isServing: true, failedZones: [] });
+    expect(await second.dig('late.shop.example')).toBe('192.0.2.11');
   });
 
   it('return after a power cut that left a stale pid file and an empty key', async () => {

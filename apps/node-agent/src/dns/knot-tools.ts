@@ -11,6 +11,13 @@ export class KnotTools {
     private readonly directory: string,
   ) {}
 
+  isListening(): Promise<boolean> {
+    return this.control(['status'], [0]).then(
+      () => true,
+      () => false,
+    );
+  }
+
   /** Loads the configuration again, and with it the zones that were added or whose files have changed. */
   async reload(): Promise<void> {
     await this.control(['reload'], [0]);

@@ -80,6 +80,11 @@ export class ServedZones {
     this.checkAgain(section);
   }
 
+  /** Knot answers queries before it opens its control socket. Until then, `load` would find every zone missing. */
+  async canLoad(): Promise<boolean> {
+    return this.unloaded.size + this.unchecked.size === 0 || this.tools.isListening();
+  }
+
   /** Makes the running Knot load what was written, and checks the result. */
   async load({ zones }: DnsSection): Promise<void> {
     const due = zones.filter(({ domain }) => this.unloaded.has(domain) || this.unchecked.has(domain));
