@@ -40,6 +40,7 @@ export class DnsPart implements MachinePart {
   readonly id = 'dns';
   readonly name = 'name server';
   private readonly server: Daemon;
+  private readonly tools: KnotTools;
   private readonly zones: ServedZones;
   private readonly listen: ListenAddresses;
   private observed: MachineReport['nameServer'];
@@ -50,10 +51,8 @@ export class DnsPart implements MachinePart {
     const { directory, host, port, runner, clock } = options;
     this.listen = new ListenAddresses(options, new PortConflict(port, host, clock));
     this.server = createKnotDaemon(options, () => this.listen.probeAddress);
-    this.zones = new ServedZones(
-      { directory, listen: () => this.listen.list(), clock },
-      new KnotTools(runner, directory),
-    );
+    this.tools = new KnotTools(runner, directory);
+    this.zones = new ServedZones({ directory, listen: () => this.listen.list(), clock }, this.tools);
   }
 
   async load(): Promise<void> {
@@ -104,7 +103,9 @@ export class DnsPart implements MachinePart {
     const [failure] = await server.run();
     if (failure !== undefined) return { isServing: false, fault: failure.message };
     if (!isRunning) zones.noteStart(section);
-    const isReady = async (): Promise<boolean> => (await server.isAnswering()) && zones.canLoad();
+    // A Knot that has just started answers queries a moment before it opens its control socket.
+    const isReady = async (): Promise<boolean> =>
+      (await server.isAnswering()) && (isRunning || this.tools.isListening());
     if (await until(isReady, isRunning ? 0 : START_SECONDS, clock)) {
       await zones.load(section);
       return { isServing: true, fault: null };

@@ -192,7 +192,7 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
     expect(await validate(first, 'shop.example')).toMatch(/^; fully validated/);
   });
 
-  it('blame no zone while Knot answers queries, but has not opened its control socket yet', async () => {
+  it('report a control socket that cannot be reached, and blame no zone for it', async () => {
     const socket = join(second.directory, 'data/knot.sock');
     const dns = dnsSection.parse({
       zones: [zoneOf('shop.example', '@ A 192.0.2.8\nlate A 192.0.2.11')],
@@ -201,7 +201,8 @@ describe.runIf(process.getuid?.() === 0)('the name servers, with Knot and real c
     await rename(socket, `${socket}.later`);
     const early = (await second.apply({ sections: { dns } })).nameServer;
     await rename(`${socket}.later`, socket);
-    expect(early).toMatchObject({ isServing: false, fault: null, failedZones: [] });
+    expect(early).toMatchObject({ isServing: false, failedZones: [] });
+    expect(early?.fault).toContain('failed to connect');
     expect((await second.reconcile()).nameServer).toMatchObject({ isServing: true, failedZones: [] });
     expect(await second.dig('late.shop.example')).toBe('192.0.2.11');
   });

@@ -70,11 +70,14 @@ export class KnotTools {
     return refused;
   }
 
+  /** The errors of single zones are part of the output. Throws if knotc itself fails, such as when it cannot connect. */
   private async control(args: readonly string[], expectedExitCodes = [0, 1]): Promise<string> {
     const options = ['--socket', `${this.directory}/data/knot.sock`, '--timeout', String(CONTROL_SECONDS)];
     const timeoutMs = 2 * CONTROL_SECONDS * 1000;
-    return (await this.runner.run({ program: 'knotc', args: [...options, ...args], timeoutMs, expectedExitCodes }))
-      .stdout;
+    const command = { program: 'knotc', args: [...options, ...args], timeoutMs, expectedExitCodes };
+    const { exitCode, stdout, stderr } = await this.runner.run(command);
+    if (exitCode !== 0 && stderr !== '') throw new Error(`knotc: ${stderr.trim()}`);
+    return stdout;
   }
 
   /** The key database must belong to Knot's user. */

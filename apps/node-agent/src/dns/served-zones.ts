@@ -80,11 +80,6 @@ export class ServedZones {
     this.checkAgain(section);
   }
 
-  /** Knot answers queries before it opens its control socket. Until then, `load` would find every zone missing. */
-  async canLoad(): Promise<boolean> {
-    return this.unloaded.size + this.unchecked.size === 0 || this.tools.isListening();
-  }
-
   /** Makes the running Knot load what was written, and checks the result. */
   async load({ zones }: DnsSection): Promise<void> {
     const due = zones.filter(({ domain }) => this.unloaded.has(domain) || this.unchecked.has(domain));
@@ -118,14 +113,14 @@ export class ServedZones {
   }
 
   /**
-   * Returns the domains whose serials have not risen, because knotc names no zone if it times out or cannot connect.
+   * Returns the domains whose serials have not risen, also if knotc has timed out or could not connect.
    * A zone that has failed keeps its serial, so that secondaries do not prefer its previous records.
    */
   private async signAgain(zones: readonly ServedZone[]): Promise<string[]> {
     const loaded = zones.filter(({ domain }) => !this.failed.has(domain));
     const domains = loaded.map(({ domain }) => domain);
     const formerSerials = await this.tools.readSerials(domains);
-    const refused = await this.tools.signZones(domains);
+    const refused = await this.tools.signZones(domains).catch(() => new Set<string>());
     const serials = await this.tools.readSerials(domains);
     for (const zone of loaded) if (refused.has(zone.domain)) await this.noteFailure(zone);
     return domains.filter((domain) => (serials.get(domain) ?? -1) <= (formerSerials.get(domain) ?? Infinity));
