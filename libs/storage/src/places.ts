@@ -12,7 +12,7 @@ export const RECOVERED = '.recovered';
 
 export const keptAt = (store: string): string => `${EXPORT_ROOT}/${store}`;
 export const usedAt = (store: string): string => `${USE_ROOT}/${store}`;
-/** The temporary path of a new mount that is about to replace the one at `usedAt`. The dot keeps it apart from stores. */
+/** The temporary path of a new mount that is about to replace the one at `usedAt`. No store's name begins with a dot. */
 export const stagedAt = (store: string): string => `${USE_ROOT}/.next-${store}`;
 /** The path under which NFS clients mount a store that the cluster hosts. */
 export const exportPath = (store: string): string => `/${store}`;

@@ -12,7 +12,10 @@ import { expectNoFailedRequest, handOver } from './planned.js';
 import { cutPowerUntilServed } from './power.js';
 
 const STORE_ROLE = 'store-main';
-/** With less time between the two conversions, `findWrongHealth` sees one long outage in which `health` said up. */
+/**
+ * Removing the replica and adding it again each pause the sites briefly. Without this break, the check of `health` would
+ * count both pauses as one long outage, and fail because `health` said up in between.
+ */
 const BETWEEN_PAUSES_MS = 30_000;
 
 const untilReplicaIs = ({ api }: WholeCluster, wanted: string): Promise<void> =>

@@ -82,8 +82,8 @@ export class MailHolder {
     this.isActive = true;
     this.flushesAtMs = FLUSH_AFTER_MS.map((delayMs) => clock.monotonicMs() + delayMs);
     this.unlocksAtMs = UNLOCK_AFTER_MS.map((delayMs) => clock.monotonicMs() + delayMs);
-    const hasStarted = Number.isFinite(this.startedAtMs);
-    this.countAtMs = this.measureAtMs = clock.monotonicMs() + (hasStarted ? CHECK_AFTER_MS : 0);
+    const hasStartedPrograms = Number.isFinite(this.startedAtMs);
+    this.countAtMs = this.measureAtMs = clock.monotonicMs() + (hasStartedPrograms ? CHECK_AFTER_MS : 0);
   }
 
   /** Returns why mail is not being served, or null. */

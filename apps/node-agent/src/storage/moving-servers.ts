@@ -29,7 +29,8 @@ export class MovingServers {
       return store;
     }
     const hasLostReplica = version === REPLICATED;
-    // Redirect before the floating address disappears. Once the kernel is trying to reconnect, it rarely allows that.
+    // Move the connection to the holder's own address while the floating one still answers. The kernel rarely lets a
+    // connection be moved once it has broken.
     if (hasLostReplica) await this.redirect([present], nearest, 1);
     for (const server of source.servers) {
       if (!(await this.mounts.reaches(server))) continue;

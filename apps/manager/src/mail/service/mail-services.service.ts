@@ -151,7 +151,7 @@ export class MailServices extends KindObjects<MailServiceEntity, Partial<MailSer
     return { certificatePem, keyPem: await this.services.encryptSecret(keyPem) };
   }
 
-  /** A service that is down is not checked, so that it can be moved away from a store that is lost. */
+  /** Passes if no node runs the service, because the admin must be able to move the queue off a store that is lost. */
   private async assertQueueIsEmpty(service: MailServiceEntity): Promise<void> {
     const { holder, queuedCount } = await this.conditions.judge(service);
     if (holder === null || queuedCount === 0) return;
